@@ -95,6 +95,45 @@ test("the writes of a keyspace count for it and for its nodes", async () => {
   expect(await total('holdfast_operation_seconds_count{kind="write"}')).toBeGreaterThanOrEqual(50);
 });
 
+test("each node counts the puts, deletions and keys that it applies", async () => {
+  await using store = await cluster().connect({ callTimeoutMs: POLL.timeout });
+  const names = [
+    "etcd_mvcc_put_total",
+    "etcd_mvcc_delete_total",
+    "etcd_mvcc_txn_total",
+    "etcd_debugging_mvcc_keys_total",
+  ];
+  // The linearizable read waits until the node has applied all earlier writes.
+  const read = () =>
+    Promise.all(
+      cluster().nodes.map(async (node) => {
+        await fetch(`http://${node.client}/v3/kv/range`, {
+          method: "POST",
+          body: '{"key":"YQ=="}',
+        });
+        const metrics = await node.metrics();
+        return names.map((name) => metrics.get(name) ?? Number.NaN);
+      }),
+    );
+  const before = await read();
+
+  for (const key of ["a", "a", "b", "c"]) await store.put(key, "");
+  await store.delete("c");
+
+  const growth = (await read()).map((row, node) =>
+    row.map((value, at) => value - (before[node]?.[at] ?? 0)),
+  );
+  expect(growth).toEqual(cluster().nodes.map(() => [4, 1, 0, 2]));
+});
+
+test("a node measures its defragmentations", async () => {
+  const node = cluster().node("n1");
+
+  await fetch(`http://${node.client}/v3/maintenance/defragment`, { method: "POST", body: "{}" });
+
+  expect((await node.metrics()).get("etcd_disk_backend_defrag_duration_seconds_count")).toBe(1);
+});
+
 async function missingOn(node: NodeProcess): Promise<readonly string[]> {
   const metrics = [...(await node.metrics())];
   const lacks = (pattern: RegExp, min: number): boolean =>

@@ -28,6 +28,7 @@ const UNOBSERVED: ReplicaDeps["observe"] = {
   logWritten: () => undefined,
   stateWritten: () => undefined,
   appliedSlowly: () => undefined,
+  memberOpened: () => undefined,
   snapshotsInFlight: () => undefined,
   snapshotEnded: () => undefined,
 };

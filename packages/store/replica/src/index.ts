@@ -15,7 +15,12 @@ export { majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
 export { loggedMemberships } from "./membership/removal.ts";
 export { NodeBudgets } from "./node-budgets.ts";
-export type { SnapshotObserver, SnapshotProgress, SnapshotTransfer } from "./observers.ts";
+export type {
+  MemberCounts,
+  SnapshotObserver,
+  SnapshotProgress,
+  SnapshotTransfer,
+} from "./observers.ts";
 export { type ConfiguredNode, otherAddressesOf } from "./peers/configured-node.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
 export {

@@ -37,7 +37,7 @@ import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
 import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
-import type { DiskObserver, SnapshotObserver, SnapshotProgress } from "./observers.ts";
+import type { DiskObserver, ReplicaObserver, SnapshotProgress } from "./observers.ts";
 import type { ConfiguredNode } from "./peers/configured-node.ts";
 import { type MemberReport, MemberReports } from "./peers/member-reports.ts";
 import type { NodeLocalities } from "./peers/node-localities.ts";
@@ -86,7 +86,7 @@ export interface MemberDeps extends RecoveryDeps {
   readonly presence: PeerPresence;
   readonly budgets: NodeBudgets;
   readonly clusterId: ClusterId;
-  readonly observe: DiskObserver & SnapshotObserver;
+  readonly observe: ReplicaObserver;
   readonly directories: StateDirectories;
   readonly diskSpace: DiskSpace;
   /** Opens a new engine for a snapshot that is being received. It uses few threads. */
@@ -139,7 +139,13 @@ export class Member {
   readonly #uncommitted: { readonly index: LogIndex; readonly at: Millis }[] = [];
 
   static async open(deps: MemberDeps): Promise<Member> {
-    return new Member(deps, await recoverMember(deps));
+    const member = new Member(deps, await recoverMember(deps));
+    const { state, readIndex } = member;
+    deps.observe.memberOpened(() => ({
+      ...state.machine.counts(),
+      readTimeouts: readIndex.timeouts,
+    }));
+    return member;
   }
 
   private constructor(deps: MemberDeps, { raft, files }: RecoveredMember) {

@@ -1,3 +1,5 @@
+import type { StoreCounts } from "@holdfast/state-machine";
+
 /**
  * If applying an entry takes longer than this, in ms, it counts as slow. etcd has the same limit.
  */
@@ -38,4 +40,14 @@ export interface SnapshotObserver {
   /** Called when the number of current transfers has changed. */
   snapshotsInFlight(direction: "sent" | "received", count: number): void;
   snapshotEnded(transfer: SnapshotTransfer): void;
+}
+
+export interface MemberCounts extends StoreCounts {
+  readonly readTimeouts: number;
+}
+
+/** Receives all measurements of a replica. */
+export interface ReplicaObserver extends DiskObserver, SnapshotObserver {
+  /** Called when the replica has become a member, with a function that returns its counts. */
+  memberOpened(counts: () => MemberCounts): void;
 }

@@ -13,7 +13,7 @@ import {
 } from "@holdfast/storage";
 import type { PeerMessage } from "@holdfast/transport/interface";
 import type { DiskSpace } from "./disk-space/disk-space.ts";
-import type { DiskObserver, SnapshotObserver } from "./observers.ts";
+import type { ReplicaObserver } from "./observers.ts";
 import type { ConfiguredNode } from "./peers/configured-node.ts";
 
 /** Everything that a replica needs from its node. */
@@ -50,7 +50,7 @@ export interface ReplicaDeps {
   /** The content of the log; `undefined` if this store is uninitialized. */
   readonly recovered: WalRecovered | undefined;
   readonly membershipCodec: MembershipCodec;
-  readonly observe: DiskObserver & SnapshotObserver;
+  readonly observe: ReplicaObserver;
   readonly directories: StateDirectories;
   readonly diskSpace: DiskSpace;
   /** Opens or creates an applied state. */

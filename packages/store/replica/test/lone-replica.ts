@@ -42,6 +42,7 @@ export async function replicaOn(
         logWritten: () => undefined,
         stateWritten: () => undefined,
         appliedSlowly: () => undefined,
+        memberOpened: () => undefined,
         snapshotsInFlight: () => undefined,
         snapshotEnded: () => undefined,
       },

@@ -51,3 +51,4 @@ export {
 } from "./sizes/prefix-tally.ts";
 export { StateMachine } from "./state-machine.ts";
 export type { StateMachineOptions } from "./state-machine-options.ts";
+export type { StoreCounts } from "./store-counts.ts";

@@ -46,6 +46,7 @@ import { EntryResults, STORED_RESULT_BYTES_MAX } from "./sessions/entry-results.
 import { SessionBatch } from "./sessions/session-batch.ts";
 import { type IdleSession, SessionTable } from "./sessions/session-table.ts";
 import type { StateMachineOptions } from "./state-machine-options.ts";
+import type { StoreCounts } from "./store-counts.ts";
 
 /** Maximum number of sessions that one call of {@link StateMachine.sessionsIdleSince} returns. */
 const IDLE_SESSIONS_MAX = 1000;
@@ -148,6 +149,11 @@ export class StateMachine {
    */
   get grownBytes(): number {
     return this.#revision.writtenBytes - this.#collection.removedBytes;
+  }
+
+  counts(): StoreCounts {
+    const compactedVersions = this.#collection.removedEvents;
+    return { ...this.#revision.counts, keys: this.keyIndex.keyCount, compactedVersions };
   }
 
   /** Whether the machine is open and idle, so that {@link writeCollection} may be called. */

@@ -135,3 +135,15 @@ test("a read asks a new leader again, whose log may end before the first index",
   ready(1, 4);
   await read;
 });
+
+test("reads that time out together count as one timeout", async () => {
+  const { time, readIndex } = createFixture();
+  const reads = Promise.allSettled([1, 2].map(() => readIndex.wait({ deadline: 1000 })));
+  await time.advance(500);
+  expect(readIndex.timeouts).toBe(0);
+
+  await time.advance(2000);
+  await reads;
+
+  expect(readIndex.timeouts).toBe(1);
+});

@@ -30,6 +30,8 @@ interface Reader {
  * A request that fails because the leader changes is repeated until the deadlines of its readers.
  */
 export class ReadIndex {
+  /** How often reads have timed out. As in etcd, reads that fail together count once. */
+  timeouts = 0;
   readonly #context: MemberContext;
   readonly #core: Pick<CoreLoop, "leader" | "request">;
   readonly #state: Pick<ActiveState, "applied">;
@@ -151,9 +153,11 @@ export class ReadIndex {
 
   #sweep(): void {
     const now = this.#context.clock.now();
+    const { size } = this.#open;
     for (const reader of this.#open) {
       if (reader.call.deadline <= now) this.#settle(reader, this.#timedOut());
     }
+    if (this.#open.size < size) this.timeouts++;
     this.#unsent = this.#stillOpen(this.#unsent);
     if (this.#unsent.length > 0) this.#request();
   }

@@ -23,6 +23,8 @@ export interface MethodName {
 const CODES = 17;
 /** Upper bounds of the duration histogram, seconds, as in gRPC's metrics for Go. */
 const CALL_BUCKETS: readonly number[] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
+/** 0.1 s to 7 minutes, as in etcd. */
+const DEFRAGMENT_BUCKETS = Array.from({ length: 13 }, (_, power) => 0.1 * 2 ** power);
 
 /** Methods that wait for other clients. Their calls are not measured as requests. */
 const WAITING: ReadonlySet<string> = new Set(["Lock", "Campaign"]);
@@ -133,6 +135,8 @@ export class MethodCalls {
 
 /** Counts the calls on the client port. */
 export class RpcMetrics {
+  /** The durations of the successful calls of `Defragment`. */
+  readonly defragmentations: DurationCounts = new DurationCounts(DEFRAGMENT_BUCKETS);
   readonly #methods: MethodCalls[] = [];
   readonly #logger: Logger;
   readonly #meter: RequestMeter | undefined;

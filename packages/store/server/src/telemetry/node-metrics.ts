@@ -3,15 +3,14 @@ import { DURATION_BUCKETS, ETCD_CLUSTER_VERSION, type RequestMeter } from "@hold
 import type { BackupHealth } from "@holdfast/backup";
 import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
 import type { DiskSpaceStatus } from "@holdfast/storage";
-import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from "prom-client";
+import { Counter, collectDefaultMetrics, Gauge, type Registry } from "prom-client";
 import type { NodeCertificates } from "../node-certificates.ts";
 import type { MethodCalls, RpcMetrics } from "../requests/rpc-metrics.ts";
-import type { DurationCounts } from "./duration-counts.ts";
+import { CopiedSeries, type HistogramValue, histogramValues } from "./copied-series.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import type { MetricSources } from "./metric-sources.ts";
 import { PeerMetrics } from "./peer-metrics.ts";
-
-/** Numbers about the watches of a node. */
+import { addStoreMetrics } from "./store-metrics.ts";
 
 /** Methods whose calls the metrics count as proposals. */
 const WRITES: ReadonlySet<string> = new Set(["Put", "DeleteRange", "Txn"]);
@@ -24,6 +23,7 @@ const FAILED = [status.UNKNOWN, status.UNAVAILABLE, status.RESOURCE_EXHAUSTED, s
  */
 export class NodeMetrics {
   readonly #registry: Registry;
+  readonly #series: CopiedSeries;
   readonly #leaderChanges: Counter;
   readonly #healthChecks: { readonly good: Counter; readonly bad: Counter };
   readonly peers: PeerMetrics;
@@ -33,6 +33,7 @@ export class NodeMetrics {
   constructor(sources: MetricSources) {
     const { replicaMetrics } = sources;
     this.#registry = replicaMetrics.registry;
+    this.#series = new CopiedSeries(this.#registry);
     this.#keyspaceSeries = sources.keyspaceSeries;
     this.#defaultMetrics(sources.scrapedDelay);
     this.#leaderChanges = new Counter({
@@ -40,12 +41,12 @@ export class NodeMetrics {
       help: "Number of leader changes seen by this member.",
       registers: [this.#registry],
     });
-    this.#seconds(
+    this.#series.seconds(
       "etcd_disk_wal_fsync_duration_seconds",
       "WAL fsync latency.",
       replicaMetrics.logWrites,
     );
-    this.#seconds(
+    this.#series.seconds(
       "etcd_disk_backend_commit_duration_seconds",
       "Latency of durable writes to the applied state.",
       replicaMetrics.stateWrites,
@@ -54,7 +55,7 @@ export class NodeMetrics {
       own: () => sources.status().memberId,
       peers: () => sources.peers(),
     });
-    this.#total(
+    this.#series.total(
       "etcd_server_slow_apply_total",
       "Entries that took more than 100 ms to apply.",
       () => replicaMetrics.slowApplies,
@@ -67,6 +68,7 @@ export class NodeMetrics {
     this.#identity(sources);
     this.#clientTraffic(sources);
     this.#replicaGauges(sources);
+    addStoreMetrics(this.#series, sources);
     this.#proposals(sources.rpcMetrics);
     this.#handledCalls(sources.rpcMetrics);
     this.#callCounter(
@@ -81,7 +83,7 @@ export class NodeMetrics {
       sources,
       ({ receivedMessages }) => receivedMessages,
     );
-    this.#histograms(CALL_DURATIONS, "Unary call latency.", () =>
+    this.#series.histograms(CALL_DURATIONS, "Unary call latency.", () =>
       sources.rpcMetrics.methods().flatMap(durationsOfCalls),
     );
     this.#operations(sources.meter);
@@ -92,7 +94,7 @@ export class NodeMetrics {
     if (sources.certificates !== undefined) this.#certificates(sources.certificates);
     const { space, audit } = sources;
     if (space !== undefined) this.#disk(space, sources);
-    this.#total(
+    this.#series.total(
       "holdfast_audit_lost_lines_total",
       "Dropped audit log lines.",
       () => audit?.lostLines ?? 0,
@@ -102,28 +104,32 @@ export class NodeMetrics {
   }
 
   #condition(sources: MetricSources): void {
-    this.#gauge("holdfast_audit_failing", "1 while the node cannot write its audit log.", () =>
-      Number(sources.audit?.isFailing === true),
+    this.#series.gauge(
+      "holdfast_audit_failing",
+      "1 while the node cannot write its audit log.",
+      () => Number(sources.audit?.isFailing === true),
     );
-    this.#gauge(
+    this.#series.gauge(
       "holdfast_standby_lag_seconds",
       "Age of the stalest replica on this standby; 0 on a voter.",
       () => sources.standbyLagSeconds(),
     );
-    this.#gauge(
+    this.#series.gauge(
       "holdfast_memory_budget_bytes",
       "The node's memory budget.",
       () => sources.memory.bytes,
     );
-    this.#gauge("holdfast_memory_used_bytes", "Resident memory, excluding mapped files.", () =>
-      sources.memory.usedBytes(),
+    this.#series.gauge(
+      "holdfast_memory_used_bytes",
+      "Resident memory, excluding mapped files.",
+      () => sources.memory.usedBytes(),
     );
-    this.#gauge(
+    this.#series.gauge(
       "holdfast_default_failed",
       "1 while the node is running without its failed default replica.",
       () => Number(sources.isAbsent()),
     );
-    this.#gauge(
+    this.#series.gauge(
       "holdfast_degradation_level",
       "Degradation level, by what is rejected: 0 nothing, 1 background requests, 2 requests, 3 writes, 4 all but serializable reads.",
       () => sources.degradationLevel(),
@@ -221,14 +227,18 @@ export class NodeMetrics {
   }
 
   #clientTraffic({ connections, grpcBytes }: MetricSources): void {
-    this.#gauge("holdfast_client_connections", "Open connections on the client port.", connections);
-    this.#counter(
+    this.#series.gauge(
+      "holdfast_client_connections",
+      "Open connections on the client port.",
+      connections,
+    );
+    this.#series.counter(
       "etcd_network_client_grpc_received_bytes_total",
       "Bytes received from gRPC clients.",
       [],
       (counter) => counter.inc(grpcBytes().received),
     );
-    this.#counter(
+    this.#series.counter(
       "etcd_network_client_grpc_sent_bytes_total",
       "Bytes sent to gRPC clients.",
       [],
@@ -242,7 +252,7 @@ export class NodeMetrics {
     { rpcMetrics }: MetricSources,
     read: (calls: MethodCalls) => number,
   ): void {
-    this.#counter(name, help, ["grpc_type", "grpc_service", "grpc_method"], (counter) => {
+    this.#series.counter(name, help, ["grpc_type", "grpc_service", "grpc_method"], (counter) => {
       for (const calls of rpcMetrics.methods()) {
         const { type, service, method } = calls.name;
         counter.inc({ grpc_type: type, grpc_service: service, grpc_method: method }, read(calls));
@@ -262,53 +272,61 @@ export class NodeMetrics {
   }
 
   #replicaGauges({ status: read }: MetricSources): void {
-    this.#gauge("etcd_server_has_leader", "Whether this member has a leader.", () =>
+    this.#series.gauge("etcd_server_has_leader", "Whether this member has a leader.", () =>
       Number(read().leader !== undefined),
     );
-    this.#gauge("etcd_server_is_leader", "Whether this member is the leader.", () =>
+    this.#series.gauge("etcd_server_is_leader", "Whether this member is the leader.", () =>
       Number(read().role === "leader"),
     );
-    this.#gauge("etcd_server_is_learner", "Whether this member is a learner.", () =>
+    this.#series.gauge("etcd_server_is_learner", "Whether this member is a learner.", () =>
       Number(read().role === "learner"),
     );
     // etcd also declares these two as gauges, in spite of their names.
-    this.#gauge("etcd_server_proposals_committed_total", "Commit index.", () => read().committed);
-    this.#gauge(
+    this.#series.gauge(
+      "etcd_server_proposals_committed_total",
+      "Commit index.",
+      () => read().committed,
+    );
+    this.#series.gauge(
       "etcd_server_proposals_applied_total",
       "Applied index of this member.",
       () => read().applied,
     );
-    this.#gauge(
+    this.#series.gauge(
       "etcd_mvcc_db_total_size_in_bytes",
       "Size of the applied state on disk.",
       () => read().stateBytes,
     );
-    this.#gauge(
+    this.#series.gauge(
       "etcd_mvcc_db_total_size_in_use_in_bytes",
       "Approximate size of the live data in the applied state.",
       () => read().liveBytes,
     );
-    this.#gauge(
+    this.#series.gauge(
       "etcd_server_quota_backend_bytes",
       "Storage quota of the applied state; negative: unlimited.",
       () => read().quotaBytes,
     );
-    this.#gauge(
+    this.#series.gauge(
       "holdfast_clock_seconds",
       "This node's wall clock, in Unix seconds.",
       () => Date.now() / 1000,
     );
-    this.#gauge("holdfast_raft_term", "This member's current Raft term.", () => read().term);
-    this.#gauge("holdfast_store_revision", "The store's current revision.", () => read().revision);
-    this.#gauge("holdfast_sessions", "Open sessions.", () => read().sessions);
+    this.#series.gauge("holdfast_raft_term", "This member's current Raft term.", () => read().term);
+    this.#series.gauge(
+      "holdfast_store_revision",
+      "The store's current revision.",
+      () => read().revision,
+    );
+    this.#series.gauge("holdfast_sessions", "Open sessions.", () => read().sessions);
   }
 
   #proposals(rpcMetrics: RpcMetrics): void {
     const writes = () => rpcMetrics.methods().filter(({ name }) => WRITES.has(name.method));
-    this.#gauge("etcd_server_proposals_pending", "Writes in flight.", () =>
+    this.#series.gauge("etcd_server_proposals_pending", "Writes in flight.", () =>
       writes().reduce((sum, { inFlight }) => sum + inFlight, 0),
     );
-    this.#counter(
+    this.#series.counter(
       "etcd_server_proposals_failed_total",
       "Total number of writes that failed to apply.",
       [],
@@ -324,7 +342,7 @@ export class NodeMetrics {
     const codes = Object.entries(status).filter(
       (entry): entry is [string, number] => typeof entry[1] === "number",
     );
-    this.#counter(
+    this.#series.counter(
       "grpc_server_handled_total",
       "Completed calls, by status code.",
       ["grpc_type", "grpc_service", "grpc_method", "grpc_code"],
@@ -343,19 +361,19 @@ export class NodeMetrics {
   }
 
   #operations(meter: RequestMeter): void {
-    this.#histograms(OPERATION_DURATIONS, "Client operation latency.", () =>
+    this.#series.histograms(OPERATION_DURATIONS, "Client operation latency.", () =>
       (["read", "write"] as const).flatMap((kind) => {
         const { buckets, seconds } = meter[`${kind}s`];
         const durations = { bounds: DURATION_BUCKETS, counts: buckets, seconds };
         return histogramValues(OPERATION_DURATIONS, { kind }, durations);
       }),
     );
-    this.#total(
+    this.#series.total(
       "holdfast_slow_requests_total",
       "Requests that took longer than limits.slowRequestMs.",
       () => meter.slow.count,
     );
-    this.#total(
+    this.#series.total(
       "holdfast_conflicts_total",
       "Transactions whose comparisons failed.",
       () => meter.conflicts,
@@ -386,7 +404,7 @@ export class NodeMetrics {
       this.#registry.removeSingleMetric(`nodejs_eventloop_lag_${figure}_seconds`);
     }
     const help = "99th percentile of event-loop delay since the last scrape.";
-    this.#gauge("nodejs_eventloop_lag_p99_seconds", help, () => {
+    this.#series.gauge("nodejs_eventloop_lag_p99_seconds", help, () => {
       const { p99 } = delay.read();
       delay.reset();
       return p99;
@@ -409,38 +427,46 @@ export class NodeMetrics {
   }
 
   #watches({ watches: read }: MetricSources): void {
-    this.#gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", () => read().streams);
-    this.#gauge("etcd_debugging_mvcc_watcher_total", "Watches.", () => read().watches);
-    this.#gauge(
+    this.#series.gauge(
+      "etcd_debugging_mvcc_watch_stream_total",
+      "Watch streams.",
+      () => read().streams,
+    );
+    this.#series.gauge("etcd_debugging_mvcc_watcher_total", "Watches.", () => read().watches);
+    this.#series.gauge(
       "etcd_debugging_mvcc_slow_watcher_total",
       "Number of lagging watches being served from disk.",
       () => read().behind,
     );
-    this.#total("etcd_debugging_mvcc_events_total", "Events sent to watches.", () => read().events);
+    this.#series.total(
+      "etcd_debugging_mvcc_events_total",
+      "Events sent to watches.",
+      () => read().events,
+    );
   }
 
   #leases({ leases: read }: MetricSources): void {
-    this.#total(
+    this.#series.total(
       "etcd_debugging_lease_granted_total",
       "Leases granted, as applied by this member.",
       () => read().granted,
     );
-    this.#total(
+    this.#series.total(
       "etcd_debugging_lease_revoked_total",
       "Leases revoked or expired, as applied by this member.",
       () => read().revoked,
     );
-    this.#total(
+    this.#series.total(
       "etcd_debugging_lease_renewed_total",
       "Lease renewals applied by this member, or served by it as the leader.",
       () => read().renewed,
     );
-    this.#total(
+    this.#series.total(
       "etcd_debugging_server_lease_expired_total",
       "Expired leases revoked by this member as the leader.",
       () => read().expired,
     );
-    this.#gauge("holdfast_leases", "Existing leases.", () => read().leases);
+    this.#series.gauge("holdfast_leases", "Existing leases.", () => read().leases);
   }
 
   #certificates(certificates: NodeCertificates): void {
@@ -456,66 +482,25 @@ export class NodeMetrics {
   }
 
   #disk(space: { readonly status: DiskSpaceStatus }, { status: read }: MetricSources): void {
-    this.#gauge(
+    this.#series.gauge(
       "holdfast_disk_free_bytes",
       "Free space on the data directory disk; NaN if the system does not report it.",
       () => space.status.freeBytes ?? Number.NaN,
     );
-    this.#gauge(
+    this.#series.gauge(
       "holdfast_disk_reserve_bytes",
       "Free space below which the node cannot accept puts: limits.diskReserveBytes plus a margin.",
       () => space.status.reserveBytes,
     );
-    this.#gauge("holdfast_disk_short", "1 while the node's disk is too full to accept puts.", () =>
-      Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
+    this.#series.gauge(
+      "holdfast_disk_short",
+      "1 while the node's disk is too full to accept puts.",
+      () => Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
     );
-  }
-
-  /** Adds histograms that are counted elsewhere. */
-  #histograms(name: string, help: string, read: () => readonly HistogramValue[]): void {
-    const get = async () => ({ name, help, type: "histogram", aggregator: "sum", values: read() });
-    this.#registry.registerMetric({ name, get } as unknown as Metric);
-  }
-
-  #gauge(name: string, help: string, read: () => number): void {
-    const gauge: Gauge = new Gauge({
-      name,
-      help,
-      registers: [this.#registry],
-      collect: () => gauge.set(read()),
-    });
-  }
-
-  /** Adds a counter whose values are copied from elsewhere whenever the metrics are read. */
-  #counter(
-    name: string,
-    help: string,
-    labelNames: string[],
-    copy: (counter: Counter) => void,
-  ): void {
-    const counter: Counter = new Counter({
-      name,
-      help,
-      labelNames,
-      registers: [this.#registry],
-      collect: () => {
-        counter.reset();
-        copy(counter);
-      },
-    });
-  }
-
-  /** Adds a counter without labels whose value is copied from elsewhere. */
-  #total(name: string, help: string, read: () => number): void {
-    this.#counter(name, help, [], (counter) => counter.inc(read()));
   }
 
   #count(name: string, help: string): Counter {
     return new Counter({ name, help, registers: [this.#registry] });
-  }
-
-  #seconds(name: string, help: string, durations: DurationCounts): void {
-    this.#histograms(name, help, () => histogramValues(name, {}, durations));
   }
 }
 
@@ -537,13 +522,6 @@ function codeLabel(name: string): string {
 const CALL_DURATIONS = "grpc_server_handling_seconds";
 const OPERATION_DURATIONS = "holdfast_operation_seconds";
 
-/** A line of the histogram in the form of prom-client. */
-interface HistogramValue {
-  readonly metricName: string;
-  readonly labels: Readonly<Record<string, string | number>>;
-  readonly value: number;
-}
-
 function durationsOfCalls({ name, durations }: MethodCalls): readonly HistogramValue[] {
   if (name.type !== "unary") return [];
   const labels = {
@@ -552,22 +530,4 @@ function durationsOfCalls({ name, durations }: MethodCalls): readonly HistogramV
     grpc_method: name.method,
   };
   return histogramValues(CALL_DURATIONS, labels, durations);
-}
-
-function histogramValues(
-  name: string,
-  labels: Readonly<Record<string, string>>,
-  { bounds, counts, seconds }: Omit<DurationCounts, "add">,
-): readonly HistogramValue[] {
-  let count = 0;
-  const buckets = [...counts].map((inBucket, at) => {
-    count += inBucket;
-    const le = bounds[at] ?? "+Inf";
-    return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: count };
-  });
-  return [
-    ...buckets,
-    { metricName: `${name}_sum`, labels, value: seconds },
-    { metricName: `${name}_count`, labels, value: count },
-  ];
 }

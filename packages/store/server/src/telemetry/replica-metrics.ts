@@ -1,5 +1,5 @@
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
-import type { ReplicaDeps } from "@holdfast/replica";
+import type { MemberCounts, ReplicaDeps } from "@holdfast/replica";
 import { Registry } from "prom-client";
 import { DurationCounts } from "./duration-counts.ts";
 import { SnapshotMetrics } from "./snapshot-metrics.ts";
@@ -14,6 +14,8 @@ export class ReplicaMetrics {
   readonly logWrites: DurationCounts = new DurationCounts(DISK_BUCKETS);
   readonly stateWrites: DurationCounts = new DurationCounts(DISK_BUCKETS);
   slowApplies = 0;
+  /** `undefined` until the node is a member. */
+  counts: (() => MemberCounts) | undefined;
   readonly #snapshots = new SnapshotMetrics(this.registry);
 
   /** These metrics have etcd's names, and no label for the keyspace. */
@@ -23,6 +25,9 @@ export class ReplicaMetrics {
       logWritten: (seconds) => this.logWrites.add(seconds),
       stateWritten: (seconds) => this.stateWrites.add(seconds),
       appliedSlowly: () => void this.slowApplies++,
+      memberOpened: (counts) => {
+        this.counts = counts;
+      },
       snapshotsInFlight: (direction, count) => this.#snapshots.inFlight(direction, count),
       snapshotEnded: (transfer) => this.#snapshots.ended(transfer),
     };

@@ -37,6 +37,7 @@ import {
 import { RowEncoder } from "../rows/row-encoder.ts";
 import { blockKey, currentKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
 import type { StateMachineOptions } from "../state-machine-options.ts";
+import type { WriteCounts } from "../store-counts.ts";
 import { HistoryWriter } from "./history-writer.ts";
 import { type AppliedEvent, UnpublishedChanges } from "./publication.ts";
 import { WorkMeter } from "./work-meter.ts";
@@ -76,6 +77,7 @@ export class RevisionWriter implements RowSource {
   readonly openBlock: OpenBlock = new OpenBlock();
   readonly work: WorkMeter = new WorkMeter();
   readonly changes: UnpublishedChanges = new UnpublishedChanges();
+  readonly counts: WriteCounts = { puts: 0, deletes: 0, txns: 0 };
   /** Size budget for the result of the running operation. */
   readonly budget: ResultBudget;
   /** Keys that one revision may delete. Callers check this limit before they write. */
@@ -224,6 +226,7 @@ export class RevisionWriter implements RowSource {
     next: Omit<NewVersion, "copiedBytes">,
     imported?: Pick<CurrentRecord, "createRevision" | "version">,
   ): void {
+    this.counts.puts++;
     const modRevision = this.#lastRevision + 1;
     const createRevision = (imported ?? previous)?.createRevision ?? modRevision;
     const version = imported?.version ?? (previous?.version ?? 0) + 1;
@@ -282,6 +285,9 @@ export class RevisionWriter implements RowSource {
 
   /** Deletes a key that is attached to a lease. */
   removeAttached(key: ByteString, lease: bigint): void {
+    this.counts.deletes++;
+    // The second key makes the revision a write with several operations.
+    if (this.#sub === 1) this.counts.txns++;
     this.#remove(key, undefined, lease);
   }
 

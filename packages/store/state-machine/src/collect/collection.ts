@@ -36,6 +36,8 @@ export class GarbageCollection {
   #state: CollectionState = NOTHING_COLLECTED;
   /** The approximate size of all rows removed since {@link load}, see {@link rowBytesOf}. */
   removedBytes = 0;
+  /** The events removed since {@link load}. */
+  removedEvents = 0;
 
   constructor(rows: RowWriter, layout: RowLayout) {
     this.#rows = rows;
@@ -64,6 +66,7 @@ export class GarbageCollection {
     for (const key of part.deletes) this.#rows.delete(key);
     this.#rows.put(this.#layout.collectionKey, encodeCollection(this.#encoder, part.to));
     this.removedBytes += part.removedBytes;
+    this.removedEvents += part.removedEvents;
     this.#state = part.to;
   }
 }
@@ -88,6 +91,7 @@ export interface CollectionPart {
   readonly puts: readonly { readonly key: ByteString; readonly value: Uint8Array }[];
   readonly deletes: readonly ByteString[];
   readonly removedBytes: number;
+  readonly removedEvents: number;
 }
 
 /** A `garbage` row has all its data in the key. The value is only a version byte. */
@@ -140,6 +144,7 @@ function* historyPart(state: CollectionState, layout: RowLayout): Steps<Collecti
     puts: events.map((event) => ({ key: garbageKey(layout, event), value: GARBAGE_VALUE })),
     deletes: rowKeys,
     removedBytes: 0,
+    removedEvents: 0,
   };
 }
 
@@ -149,7 +154,13 @@ function* blocksPart(state: CollectionState, layout: RowLayout): Steps<Collectio
   const garbage = (yield* needScan(scan)).map(({ key }) => key);
   const marks = marksByBlock(garbage, layout);
   let count = 1;
-  const changes: BlockChanges = { puts: [], deletes: [], bytes: 0, removedBytes: 0 };
+  const changes: BlockChanges = {
+    puts: [],
+    deletes: [],
+    bytes: 0,
+    removedBytes: 0,
+    removedEvents: 0,
+  };
   let at = 0;
   while (at < marks.length && changes.bytes < PART_BYTES) {
     const batch = marks.slice(at, at + count);
@@ -162,8 +173,8 @@ function* blocksPart(state: CollectionState, layout: RowLayout): Steps<Collectio
     last === undefined
       ? { collected: target, phase: "idle", target, resume: "" }
       : { ...state, resume: `${last}\0` };
-  const { puts, deletes, removedBytes } = changes;
-  return { from: state, to, puts, deletes, removedBytes };
+  const { puts, deletes, removedBytes, removedEvents } = changes;
+  return { from: state, to, puts, deletes, removedBytes, removedEvents };
 }
 
 /** The changes to blocks, and the bytes read for them. */
@@ -172,6 +183,7 @@ interface BlockChanges {
   readonly deletes: ByteString[];
   bytes: number;
   removedBytes: number;
+  removedEvents: number;
 }
 
 function* addBlocks(marks: readonly BlockMarks[], changes: BlockChanges): Steps<void> {
@@ -184,7 +196,7 @@ function* addBlocks(marks: readonly BlockMarks[], changes: BlockChanges): Steps<
     if (block === undefined) continue;
     changes.bytes += block.length;
     const dead = deadEvents(id, block, ordinals);
-    changes.removedBytes += rowBytesIn(id, block, dead);
+    countRemoved(id, block, dead, changes);
     const left = withoutEvents(block, dead);
     if (left === undefined) changes.deletes.push(key);
     else changes.puts.push({ key, value: left });
@@ -194,15 +206,19 @@ function* addBlocks(marks: readonly BlockMarks[], changes: BlockChanges): Steps<
   }
 }
 
-/** The size of the rows of some events, without those that were removed earlier. */
-function rowBytesIn(id: BlockId, block: Uint8Array, ordinals: ReadonlySet<number>): number {
+/** Counts some events and the size of their rows, without those that were removed earlier. */
+function countRemoved(
+  id: BlockId,
+  block: Uint8Array,
+  ordinals: ReadonlySet<number>,
+  changes: BlockChanges,
+): void {
   const table = new BlockTable(block);
-  let bytes = 0;
   for (const ordinal of ordinals) {
     if (ordinal >= table.count || table.isGarbageCollected(ordinal)) continue;
-    bytes += rowBytesOf(readBlockEvent(id, block, ordinal));
+    changes.removedBytes += rowBytesOf(readBlockEvent(id, block, ordinal));
+    changes.removedEvents++;
   }
-  return bytes;
 }
 
 /** The garbage of one block that a part has found. */

@@ -84,6 +84,11 @@ export class KeyIndex {
     return this.#pages.open(revision);
   }
 
+  /** The number of all keys. It visits each page, but loads none. */
+  get keyCount(): number {
+    return this.#countLatest({ from: "", to: undefined }).count;
+  }
+
   /** The memory of the loaded pages, in bytes. */
   get loadedBytes(): number {
     return this.#pages.loadedBytes;

@@ -44,6 +44,7 @@ export function* deleteRange(
   operation: DeleteRangeOperation,
   writer: RevisionWriter,
 ): Steps<DeleteRangeResult> {
+  writer.counts.deletes++;
   const prevKvs: KeyValue[] = [];
   const into = operation.prevKv ? prevKvs : undefined;
   const deleted =

@@ -104,6 +104,7 @@ function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult |
   if (yield* exceedsDeletionLimit(deletions, writer)) {
     return writer.failed({ reason: "too-many-deletions" });
   }
+  if (operations.length > 1) writer.counts.txns++;
   return yield* execute(decided, writer);
 }
 

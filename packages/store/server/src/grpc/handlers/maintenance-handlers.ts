@@ -109,7 +109,11 @@ export function maintenanceHandlers(
     Snapshot: snapshotCall(services),
     Defragment: unaryCall({
       calls: maintenanceMethod(rpcMetrics, "Defragment"),
-      serve: (_request, context) => maintenance.defragment(context),
+      serve: async (_request, context) => {
+        const since = performance.now();
+        await maintenance.defragment(context);
+        rpcMetrics.defragmentations.add((performance.now() - since) / 1000);
+      },
       encode: () => ({}),
     }),
     Downgrade: unaryCall({
