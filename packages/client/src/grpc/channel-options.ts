@@ -53,7 +53,7 @@ export function channelOptions(address: string): ChannelOptions {
   const options: KnownChannelOptions = {
     ...KNOWN_OPTIONS,
     // grpc-js would send the address as the TLS server name, which Node.js 26 rejects
-    // (findings/grpc-js-cannot-reach-ip-addresses-with-tls.sh).
+    // (test/upstream/grpc-js-cannot-reach-ip-addresses-with-tls.sh).
     ...(ipAddressOf(address) && { "grpc.ssl_target_name_override": "ip-address.invalid" }),
     "grpc.enable_http_proxy": isProxied ? 1 : 0,
   };

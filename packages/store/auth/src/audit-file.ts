@@ -13,7 +13,7 @@ const WRITE_DELAY_MS = 100;
  * for the disk.
  *
  * pino could do the same, but its writer may close a file of the store
- * (findings/sonic-boom-closes-a-file-twice.sh), and copes badly with a full disk.
+ * (test/upstream/sonic-boom-closes-a-file-twice.sh), and copes badly with a full disk.
  */
 export class AuditFile {
   readonly #path: string;

@@ -70,7 +70,7 @@ export function diskReadCount(): number | undefined {
 
 /**
  * Like `child.kill`, which on Deno works only once and replaces the exit code
- * (findings/deno-signals-a-child-only-once.sh). Does nothing after the child's exit.
+ * (test/upstream/deno-signals-a-child-only-once.sh). Does nothing after the child's exit.
  */
 export function signalChild(child: ChildProcess | undefined, signal: NodeJS.Signals): void {
   if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;

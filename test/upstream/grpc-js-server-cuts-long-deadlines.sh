@@ -11,14 +11,8 @@
 #   30 days: the server keeps -19.71 days, the client gets DEADLINE_EXCEEDED, the handler ran
 #   50 days: the server keeps 0.29 days, the client gets its answer
 #   365 days: the server keeps 17.03 days, the client gets its answer
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund @grpc/grpc-js@1.14.7 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages @grpc/grpc-js
 cat >check.mjs <<'JS'
 import grpc from "@grpc/grpc-js";
 

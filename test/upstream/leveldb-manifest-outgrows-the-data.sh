@@ -6,14 +6,8 @@
 #
 # Seen on Node 20.20, with ten keys of 2 KiB that are rewritten and compacted 50 times:
 #   tables 24 KiB, manifest 499 KiB; after an opening 6 KiB
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 cat >check.mjs <<'JS'
 import { randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";

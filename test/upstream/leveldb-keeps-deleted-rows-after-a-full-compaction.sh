@@ -10,14 +10,8 @@
 #   8 MiB deleted, snapshot open, compacted twice: 8.0 MiB on disk
 #   snapshot closed, compacted three times: 8.0 MiB on disk
 #   two keys that do not exist deleted, compacted: 0.0 MiB on disk
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 cat >check.mjs <<'JS'
 import { randomBytes } from "node:crypto";
 import { ClassicLevel } from "classic-level";

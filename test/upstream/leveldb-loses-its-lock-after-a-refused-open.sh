@@ -8,14 +8,8 @@
 #   another process: LEVEL_LOCKED
 #   this process again: LEVEL_LOCKED
 #   another process: opened
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 cat >check.mjs <<'JS'
 import { execFileSync } from "node:child_process";
 import { ClassicLevel } from "classic-level";

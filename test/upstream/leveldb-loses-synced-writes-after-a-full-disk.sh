@@ -12,13 +12,9 @@
 #   acknowledged afterwards: 100 of 100, readable while open: 100
 #   after closing and opening again: 0 of 100
 #
-# Needs node, npm and prlimit (util-linux). Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+# Needs prlimit (util-linux).
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 cat >check.mjs <<'JS'
 import { execFileSync } from "node:child_process";
 import { readdirSync, statSync } from "node:fs";

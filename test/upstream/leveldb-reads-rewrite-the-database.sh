@@ -8,14 +8,8 @@
 # Seen on Node 20.20:
 #   100 rows written, no reads: 0 of 41 MiB rewritten
 #   then 20,000 random reads: 41 of 41 MiB rewritten
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 cat >check.mjs <<'JS'
 import { randomBytes, randomInt } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";

@@ -7,13 +7,9 @@
 # Seen on Node 20.20 on Linux (each .dbtmp file is renamed to CURRENT):
 #   synced: 000001.dbtmp MANIFEST-000002 000002.dbtmp
 #
-# Needs node, npm and strace. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+# Needs strace.
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 strace -f -y -o trace -e trace=fsync,fdatasync node -e 'new (require("classic-level").ClassicLevel)("db").open()'
 synced=$(grep -oE '[0-9]+\.dbtmp|MANIFEST-[0-9]+' trace | xargs)
 echo "synced: $synced"

@@ -9,12 +9,9 @@
 #   Node 20.20: kill returned true,true; code 0, signal null
 #   Deno 2.8.3: kill returned true,false; code null, signal SIGUSR1
 #
-# Needs Linux on x64. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm install --silent --prefix . @deno/linux-x64-glibc@2.8.3
+# Needs Linux on x64.
+source "$(dirname "$0")/setup.bash"
+install_packages @deno/linux-x64-glibc@2.8.3
 cat >check.mjs <<'JS'
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -9,14 +9,8 @@
 # Seen on Node 20.20:
 #   another instance, 63 characters: packed
 #   another instance, 64 characters: TypeError: target.utf8Write is not a function
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund msgpackr@2.1.3 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages msgpackr
 cat >check.mjs <<'JS'
 import { Packr } from "msgpackr";
 

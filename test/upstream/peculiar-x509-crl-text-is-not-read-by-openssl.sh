@@ -8,12 +8,8 @@
 #   -----BEGIN CRL-----
 #   label "CRL": Failed to parse CRL
 #   label "X509 CRL": accepted
-#
-# Needs Node.js 20. Exit status 0: the behaviour is as described; 1: it has changed; 2: the packages could not be installed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
+source "$(dirname "$0")/setup.bash"
+install_packages @peculiar/x509 reflect-metadata
 cat >check.mjs <<'JS'
 import "reflect-metadata";
 import { createSecureContext } from "node:tls";
@@ -50,5 +46,4 @@ const asItIs = isRead("CRL", text);
 const changed = isRead("X509 CRL", text.replace(/(BEGIN|END) CRL/g, "$1 X509 CRL"));
 process.exitCode = !asItIs && changed ? 0 : 1;
 JS
-npm install --silent --no-audit --no-fund @peculiar/x509@3.1.0 reflect-metadata@0.2.2 >log 2>&1 || { cat log; exit 2; }
 node check.mjs

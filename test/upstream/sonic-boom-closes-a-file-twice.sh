@@ -6,14 +6,8 @@
 #
 # Seen with Node.js 20.20:
 #   closed after a failed and a successful reopen: 18 18
-#
-# Needs Linux, Node.js and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund sonic-boom@4.2.1 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages sonic-boom
 cat >reopen.mjs <<'JS'
 import fs from "node:fs";
 import { once } from "node:events";

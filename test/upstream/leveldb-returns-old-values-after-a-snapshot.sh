@@ -9,14 +9,8 @@
 # Seen on Node 20.20:
 #   without an open iterator: get is wrong for 0 of 120 keys, an iterator for 0
 #   with an open iterator: get is wrong for 1 of 120 keys, an iterator for 0
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 cat >check.mjs <<'JS'
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -7,12 +7,8 @@
 # Seen with Node.js 20.20:
 #   c.proto,b.proto: resolved
 #   b.proto,c.proto: Cannot find b.proto, imported by c.proto
-#
-# Exit status 0: the behaviour is as described; 1: it has changed; 2: the package could not be installed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
+source "$(dirname "$0")/setup.bash"
+install_packages @bufbuild/protobuf
 cat >check.mjs <<'JS'
 import { create, createFileRegistry } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
@@ -31,5 +27,4 @@ const resolves = (...imports) => {
 };
 process.exitCode = resolves("c.proto", "b.proto") && !resolves("b.proto", "c.proto") ? 0 : 1;
 JS
-npm install --silent --no-audit --no-fund @bufbuild/protobuf@2.17.0 >log 2>&1 || { cat log; exit 2; }
 node check.mjs

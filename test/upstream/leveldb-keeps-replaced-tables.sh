@@ -7,14 +7,8 @@
 # Seen on Node 20.20:
 #   after the iterator is closed: 2 tables on disk, 1 in use
 #   after the next compaction: 1 tables on disk, 1 in use
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages classic-level
 cat >check.mjs <<'JS'
 import { readdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -9,14 +9,8 @@
 #   after a block of 4096 bytes: optimized
 #   after a block of 100000 bytes: discarded
 #   after a block of 1000000 bytes: optimized
-#
-# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
-set -euo pipefail
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-npm init -y >/dev/null
-npm install --silent --no-audit --no-fund hysnappy@1.1.1 snappyjs@0.7.0 >/dev/null 2>&1
+source "$(dirname "$0")/setup.bash"
+install_packages hysnappy snappyjs@0.7.0
 cat >check.mjs <<'JS'
 import { snappyUncompressor } from "hysnappy";
 import snappyjs from "snappyjs";
