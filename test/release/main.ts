@@ -1,54 +1,70 @@
-import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { cached } from "../support/cache.ts";
 import { installTools } from "../support/install-tools.ts";
-import { git, PARTS, type Part, ROOT, releaseFiles, VITEST } from "./parts.ts";
+import {
+  CONTINUOUS,
+  commandOf,
+  GATE,
+  git,
+  PARTS,
+  type Part,
+  ROOT,
+  releaseFiles,
+  VITEST,
+} from "./parts.ts";
+import { ReleaseRun, shell } from "./release-run.ts";
+import { Results } from "./results.ts";
 import { chooseSample } from "./sample.ts";
 
-const USAGE = `npm run test:release -- [PART...]   runs these parts; default: all, which takes hours
-npm run test:release -- --sample    runs a few files, chosen by the changed paths, as CI does
-npm run test:release -- --list      prints the parts as JSON
+const RESULTS = cached("release-results");
+const USAGE = `npm run test:release                   runs the gate's parts that have no result for this commit
+npm run test:release -- --continuous   does the same for the continuous parts, which take many hours
+npm run test:release -- PART...        runs these parts, even if they have a result
+npm run test:release -- --status       prints all results; exits with 0 if the gate has passed
+npm run test:release -- --tag          tags this commit as a release, if the gate has passed
+npm run test:release -- --sample       runs a few files, chosen by the changed paths, as CI does
+npm run test:release -- --list         prints all parts as JSON
 
 Installs the tools of each part, so it needs root on Debian, Go and micromamba. A skipped test fails.
+Results are kept in ${RESULTS}, and only for a working tree without changes.
 
-Parts: ${PARTS.map(({ name }) => name).join(", ")}`;
+The gate: ${namesOf(GATE).join(", ")}
 
-const PART_MINUTES_MAX = 30;
+Continuous parts: ${namesOf(CONTINUOUS).join(", ")}`;
+
 const SAMPLE_SECONDS_MAX = 100;
 /** CI does not know the last commit that it has checked. So it counts these commits as changes. */
 const RECENT_SECONDS = 6 * 3600;
 
 /** Runs `npm run test:release`. Resolves with the exit status. */
 export async function main(args: readonly string[]): Promise<number> {
-  if (args.join() === "--sample") return (await runSample()) ? 0 : 1;
-  if (args.join() === "--list") return show(JSON.stringify(PARTS.map(({ name }) => name)), 0);
-  if (!args.every((arg) => PARTS.some(({ name }) => name === arg)))
-    return show(USAGE, args.includes("--help") ? 0 : 64);
-  const chosen = PARTS.filter(({ name }) => args.length === 0 || args.includes(name));
-  return run("npm run pack") && (await runParts(chosen)) ? 0 : 1;
-}
-
-async function runParts(parts: readonly Part[]): Promise<boolean> {
-  const files = [...releaseFiles()];
-  const results: string[] = [];
-  for (const part of parts) {
-    show(`\n== ${part.name}`);
-    const since = performance.now();
-    const own = files.filter(([, owner]) => owner === part).map(([file]) => file);
-    const hasPassed = await runWithTools(
-      [part],
-      part.command ?? `${VITEST} ${[...own, ...(part.repeats ?? [])].join(" ")}`,
-    );
-    const minutes = (performance.now() - since) / 60_000;
-    const advice = minutes > PART_MINUTES_MAX ? "; split this part" : "";
-    results.push(
-      `${hasPassed ? "passed" : "failed"}: ${part.name}, ${minutes.toFixed(1)} min${advice}`,
-    );
+  const results = new Results(ROOT, RESULTS);
+  // The script `prepack` installs and builds first, so no part tests an outdated build.
+  const release = new ReleaseRun({ results, build: "npm run pack", print });
+  switch (args.join(" ")) {
+    case "":
+      return exitStatus(await release.resume("gate", GATE));
+    case "--continuous":
+      return exitStatus(await release.resume("continuous parts", CONTINUOUS));
+    case "--status":
+      release.showStatus("continuous parts", CONTINUOUS);
+      return exitStatus(release.showStatus("gate", GATE));
+    case "--tag":
+      return exitStatus(release.tag(GATE));
+    case "--sample":
+      return exitStatus(await runSample());
+    case "--list":
+      print(JSON.stringify(namesOf(PARTS)));
+      return 0;
   }
-  show(`\n${results.join("\n")}`);
-  return results.every((line) => line.startsWith("passed"));
+  if (args.every((arg) => namesOf(PARTS).includes(arg)))
+    return exitStatus(await release.run(PARTS.filter(({ name }) => args.includes(name))));
+  print(USAGE);
+  return args.includes("--help") ? 0 : 64;
 }
 
+/** Records no result, because it tests the build that it finds. */
 async function runSample(): Promise<boolean> {
   const { release: recorded } = JSON.parse(readFileSync(join(ROOT, "test/seconds.json"), "utf8"));
   const candidates = [...releaseFiles()]
@@ -60,7 +76,7 @@ async function runSample(): Promise<boolean> {
   const changedPaths = git("log", since, "--name-only", "--format=");
   const sample = chooseSample(candidates, { changedPaths, seed, secondsMax: SAMPLE_SECONDS_MAX });
   const files = sample.map(({ file }) => file);
-  show(`the sample of the release run:\n  ${files.join("\n  ")}`);
+  print(`the sample of the release run:\n  ${files.join("\n  ")}`);
   const hasPassed = await runWithTools(
     sample.map(({ part }) => part),
     `${VITEST} ${files.join(" ")}`,
@@ -68,23 +84,23 @@ async function runSample(): Promise<boolean> {
   const whole = PARTS.filter(
     ({ command, watches }) => command && changedPaths.some((path) => watches?.test(path)),
   );
-  return (
-    (whole.length === 0 || (run("node scripts/release/pack.mjs") && (await runParts(whole)))) &&
-    hasPassed
-  );
+  const commands = ["node scripts/release/pack.mjs", ...whole.map(commandOf)];
+  return (whole.length === 0 || (await runWithTools(whole, commands.join(" && ")))) && hasPassed;
 }
 
 async function runWithTools(parts: readonly Part[], command: string): Promise<boolean> {
-  return (await installTools(parts.flatMap(({ tools = [] }) => tools))) && run(command);
+  const tools = parts.flatMap(({ tools = [] }) => tools);
+  return (await installTools(tools)) && shell(command, ROOT).status === 0;
 }
 
-function run(command: string): boolean {
-  const env = { ...process.env, CI: "true", TESTS: "release" };
-  return spawnSync(command, { shell: true, cwd: ROOT, env, stdio: "inherit" }).status === 0;
+function namesOf(parts: readonly Part[]): readonly string[] {
+  return parts.map(({ name }) => name);
 }
 
-/** Returns `status`. */
-function show(text: string, status = 0): number {
+function exitStatus(hasSucceeded: boolean): number {
+  return hasSucceeded ? 0 : 1;
+}
+
+function print(text: string): void {
   process.stdout.write(`${text}\n`);
-  return status;
 }
