@@ -11,6 +11,17 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 26, package-manager-cache: false }
+      # The lint reads the generated sources and the built types.
+      - run: node scripts/build/install.mjs && npm run build
+      - run: npm run lint
+
   quick:
     strategy:
       fail-fast: false

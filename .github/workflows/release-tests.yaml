@@ -1,4 +1,6 @@
-name: Release tests
+# Runs the continuous parts, and the gate's parts as an early warning. Its results block nothing:
+# a release needs those of the machine that tags it (CONTRIBUTING.md).
+name: Nightly tests
 
 on:
   schedule: [{ cron: "17 2 * * *" }]
