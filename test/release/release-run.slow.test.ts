@@ -161,7 +161,7 @@ test("a commit that changes only docs and figures inherits the results", async (
   `);
 });
 
-test.for(["packages/docs/page.ts", "test/a.md.test.ts", "pnpm-lock.yaml"])(
+test.for(["packages/docs/page.ts", "test/markdown.mdx", "pnpm-lock.yaml"])(
   "a commit that changes %s inherits nothing",
   async (path) => {
     await release.run([part("a")]);

@@ -66,7 +66,7 @@ export class ReleaseRun {
     return hasPassed && this.#checkClean();
   }
 
-  /** Tags the commit with its version, if the gate has passed. The tag's message has the results. */
+  /** Tags the commit with its version, if the gate has passed. The message lists the results. */
   tag(gate: readonly Part[]): boolean {
     const { repository } = this.#results;
     const { version } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8"));
