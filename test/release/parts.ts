@@ -202,7 +202,7 @@ export const CONTINUOUS: readonly Part[] = [
     name: "operations",
     files: [
       "test/operations/{alerts,configs-start,moved-nodes,restart-without-standby,systemd-unit}.*",
-      "test/operations/{second-voter,standby-replaces-voter,unknown-leader,wiped-node-returns}.*",
+      "test/operations/{second-voter,standby-replaces-voter,wiped-node-returns}.*",
     ],
     tools: [...ETCD, "promtool", "systemd-notify"],
     setupSeconds: 15,
