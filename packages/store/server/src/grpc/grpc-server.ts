@@ -1,9 +1,10 @@
-import type { ServiceDefinition } from "@grpc/grpc-js";
+import type { ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
 import { authorization, logins } from "@holdfast/auth";
 import { type Authorization, ServedMethods } from "@holdfast/grpc-http2";
 import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
 import type { ClientServices } from "../client-services.ts";
 import { BoundedRequests, TXN_PATH } from "./bounded-requests.ts";
+import { countedHandlers, type Methods } from "./counted-methods.ts";
 import { acceptEncoded } from "./encode-in-slices.ts";
 import { adminHandlers } from "./handlers/admin-handlers.ts";
 import { authHandlers } from "./handlers/auth-handlers.ts";
@@ -41,29 +42,27 @@ export function createGrpcServices(
     logins(replica, authenticator),
   );
   const kv = bounded.deferLargeTransactions(service("etcdserverpb.KV"));
-  methods.addService(acceptEncoded(kv, LARGE_KV_RESPONSES), kvHandlers(services, kv));
-  methods.addService(service("etcdserverpb.Cluster"), clusterHandlers(services));
+  add(acceptEncoded(kv, LARGE_KV_RESPONSES), kvHandlers(services, kv));
+  add(service("etcdserverpb.Cluster"), clusterHandlers(services));
   const lease = service("etcdserverpb.Lease");
-  methods.addService(acceptEncoded(lease, LARGE_LEASE_RESPONSES), leaseHandlers(services, lease));
-  methods.addService(service("etcdserverpb.Maintenance"), maintenanceHandlers(services));
+  add(acceptEncoded(lease, LARGE_LEASE_RESPONSES), leaseHandlers(services, lease));
+  add(service("etcdserverpb.Maintenance"), maintenanceHandlers(services));
   const watch = service("etcdserverpb.Watch");
-  methods.addService(acceptEncoded(watch, ["Watch"]), watchHandlers(services));
-  methods.addService(service("v3lockpb.Lock"), lockHandlers(locks, headers, rpcMetrics));
-  methods.addService(
-    service("v3electionpb.Election"),
-    electionHandlers(elections, headers, rpcMetrics),
-  );
-  methods.addService(service("etcdserverpb.Auth"), authHandlers(services));
-  methods.addService(service("holdfast.v1.Admin"), adminHandlers(services));
-  methods.addService(service("holdfast.v1.KV"), txnCallHandlers(services));
-  methods.addService(service("holdfast.v1.Keyspaces"), keyspaceHandlers(services));
-  methods.addService(
-    withoutLargeCopies(service("holdfast.v1.Session")),
-    sessionHandlers(sessions, rpcMetrics, audit),
-  );
+  add(acceptEncoded(watch, ["Watch"]), watchHandlers(services));
+  add(service("v3lockpb.Lock"), lockHandlers(locks, headers));
+  add(service("v3electionpb.Election"), electionHandlers(elections, headers));
+  add(service("etcdserverpb.Auth"), authHandlers(services));
+  add(service("holdfast.v1.Admin"), adminHandlers(services));
+  add(service("holdfast.v1.KV"), txnCallHandlers(services));
+  add(service("holdfast.v1.Keyspaces"), keyspaceHandlers(services));
+  add(withoutLargeCopies(service("holdfast.v1.Session")), sessionHandlers(sessions, audit));
   methods.addService(service("grpc.health.v1.Health"), services.grpcHealth.handlers);
   addLazyReflection(methods, services.logger);
   return methods;
+
+  function add(definition: ServiceDefinition, own: Methods<UntypedServiceImplementation>): void {
+    methods.addService(definition, countedHandlers(definition, own, rpcMetrics));
+  }
 
   function service(name: string): ServiceDefinition {
     const generated = CLIENT_DEFINITION[name] as ServiceDefinition;

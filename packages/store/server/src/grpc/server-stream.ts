@@ -2,19 +2,19 @@ import { type handleServerStreamingCall, type ServerWritableStream, status } fro
 import type { CallContext } from "@holdfast/api";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import type { MethodCalls } from "../requests/rpc-metrics.ts";
+import type { Counted } from "./counted-methods.ts";
 import { abortSignalOf, contextOf } from "./unary-call.ts";
 
 /**
- * A method that returns a stream of messages, and creates them only as fast as the client reads.
+ * Creates the messages of a stream, only as fast as the client reads. After the client has left,
+ * the generator is closed at its next message. `signal` is aborted at once, for a generator that
+ * waits long between messages.
  */
-export interface StreamMethod<Request, Response> {
-  readonly calls: MethodCalls;
-  /**
-   * Creates the messages. After the client has left, the generator is closed at its next message.
-   * `signal` is aborted at once, for a generator that waits long between messages.
-   */
-  serve(request: Request, context: CallContext, signal: AbortSignal): AsyncIterable<Response>;
-}
+type StreamMethod<Request, Response> = (
+  request: Request,
+  context: CallContext,
+  signal: AbortSignal,
+) => AsyncIterable<Response>;
 
 /** Thrown by a generator to end its stream with a status. */
 export class RejectedCallError extends Error {
@@ -35,20 +35,21 @@ const UNTAKEN_MESSAGES_MAX = 2;
  */
 export function serverStream<Request, Response>(
   method: StreamMethod<Request, Response>,
-): handleServerStreamingCall<Request, Response> {
-  return (call) => {
-    method.calls.started();
-    void send(method, call).then((code) => method.calls.ended(code));
+): Counted<handleServerStreamingCall<Request, Response>> {
+  return (calls) => (call) => {
+    calls.started();
+    void send(method, call, calls).then((code) => calls.ended(code));
   };
 }
 
 async function send<Request, Response>(
   method: StreamMethod<Request, Response>,
   call: ServerWritableStream<Request, Response>,
+  calls: MethodCalls,
 ): Promise<status> {
   const writer = new StreamWriter(call);
   try {
-    for await (const message of method.serve(call.request, contextOf(call), abortSignalOf(call))) {
+    for await (const message of method(call.request, contextOf(call), abortSignalOf(call))) {
       if (!(await writer.write(message))) return status.CANCELLED;
     }
     if (call.cancelled) return status.CANCELLED;
@@ -56,18 +57,13 @@ async function send<Request, Response>(
     return status.OK;
   } catch (error) {
     if (call.cancelled) return status.CANCELLED;
-    const final = statusOf(method, error);
+    const final =
+      error instanceof RejectedCallError
+        ? error.status
+        : (statusOfError(error) ?? calls.unexpected(error));
     call.emit("error", final);
     return final.code;
   }
-}
-
-function statusOf<Request, Response>(
-  { calls }: StreamMethod<Request, Response>,
-  failure: unknown,
-): WireStatus {
-  if (failure instanceof RejectedCallError) return failure.status;
-  return statusOfError(failure) ?? calls.unexpected(failure);
 }
 
 /**

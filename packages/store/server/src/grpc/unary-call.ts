@@ -25,6 +25,7 @@ import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
 import { clientOf } from "../requests/request-client.ts";
 import type { MeasuredCall, MethodCalls } from "../requests/rpc-metrics.ts";
+import type { Counted } from "./counted-methods.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 
 /** The server sends such a response as it is, if the method's serializer has `acceptEncoded`. */
@@ -33,7 +34,6 @@ type Plain<Served> = Exclude<Awaited<Served>, Encoded>;
 
 /** How a unary method runs a request and encodes the result. */
 export interface UnaryMethod<Request, Served, Response> {
-  readonly calls: MethodCalls;
   /**
    * Runs a request. Returns a promise only if it has to wait. `signal` creates a signal that is
    * aborted when the caller no longer waits.
@@ -49,9 +49,9 @@ export interface UnaryMethod<Request, Served, Response> {
 /** Returns the gRPC handler of a method. It counts the calls and maps errors to etcd's statuses. */
 export function unaryCall<Request, Served, Response>(
   method: UnaryMethod<Request, Served, Response>,
-): handleUnaryCall<Request, Response> {
-  return (call, callback) => {
-    const caller = new GrpcCaller(call, method.calls.started());
+): Counted<handleUnaryCall<Request, Response>> {
+  return (calls) => (call, callback) => {
+    const caller = new GrpcCaller(call, calls);
     try {
       const served = method.serve(call.request, contextOf(call, caller), () => abortSignalOf(call));
       if (!(served instanceof Promise)) {
@@ -99,15 +99,17 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
   /** Both are the object itself, to save an allocation for each call. */
   readonly signal: AbortSignalLike = this;
   readonly interrupt: AbortSignalLike = this;
+  readonly calls: MethodCalls;
   readonly since: Millis;
   admittedAt: Millis | undefined;
   phases: RequestPhases | undefined;
   readonly #call: GrpcCall;
   #reservation: ResponseReservation | undefined;
 
-  constructor(call: GrpcCall, since: Millis) {
+  constructor(call: GrpcCall, calls: MethodCalls) {
     this.#call = call;
-    this.since = since;
+    this.calls = calls;
+    this.since = calls.started();
   }
 
   get request(): object {
@@ -200,7 +202,7 @@ function answer<Request, Served, Response>(
     const isEncoded = result instanceof Buffer || result instanceof StreamedResponse;
     const rejected = isEncoded ? undefined : method.rejection?.(result as Plain<Served>);
     if (rejected !== undefined) {
-      reject(method, callback, rejected, caller);
+      reject(callback, rejected, caller);
       return;
     }
     response = isEncoded ? (result as Response) : method.encode(result as Plain<Served>);
@@ -210,7 +212,7 @@ function answer<Request, Served, Response>(
   }
   callback(null, response);
   caller.responded();
-  method.calls.ended(status.OK, caller);
+  caller.calls.ended(status.OK, caller);
 }
 
 function fail<Request, Served, Response>(
@@ -224,15 +226,14 @@ function fail<Request, Served, Response>(
     known !== undefined && failure instanceof HoldfastError
       ? (method.failed?.(failure, known) ?? retryHint(failure, known))
       : undefined;
-  reject(method, callback, known ?? method.calls.unexpected(failure), caller, sent);
+  reject(callback, known ?? caller.calls.unexpected(failure), caller, sent);
 }
 
 function retryHint(failure: HoldfastError, known: WireStatus): Partial<StatusObject> {
   return failure instanceof OverloadedError ? TOO_MANY_REQUESTS : known;
 }
 
-function reject<Request, Served, Response>(
-  method: UnaryMethod<Request, Served, Response>,
+function reject<Response>(
   callback: sendUnaryData<Response>,
   rejected: WireStatus,
   caller: GrpcCaller,
@@ -240,7 +241,7 @@ function reject<Request, Served, Response>(
 ): void {
   callback(sent);
   caller.responded();
-  method.calls.ended(rejected.code, caller, rejected.details);
+  caller.calls.ended(rejected.code, caller, rejected.details);
 }
 
 /** Returns the priority that a client has set for a call. */

@@ -1,4 +1,4 @@
-import { Metadata, type StatusObject, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import { Metadata, type StatusObject } from "@grpc/grpc-js";
 import type { ClusterMember, MeasuredPrefixes } from "@holdfast/api";
 import { BUILD, fromByteString, type HoldfastError } from "@holdfast/base";
 import {
@@ -17,8 +17,8 @@ import {
   WARNING_SHARE,
 } from "@holdfast/replica-host";
 import type { ClientServices } from "../../client-services.ts";
-import type { MethodCalls } from "../../requests/rpc-metrics.ts";
 import { nodeProblems } from "../../telemetry/node-problems.ts";
+import type { Methods } from "../counted-methods.ts";
 import { unaryCall } from "../unary-call.ts";
 import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
 
@@ -26,14 +26,10 @@ import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
  * holdfast.v1.Admin: etcd's Cluster service with all that Holdfast knows about a member, leadership
  * transfers, the node's build, and its stop.
  */
-export function adminHandlers(
-  services: ClientServices,
-): AdminHandlers & UntypedServiceImplementation {
-  const { cluster, rpcMetrics, logger, load } = services;
+export function adminHandlers(services: ClientServices): Methods<AdminHandlers> {
+  const { cluster, logger, load } = services;
   const { node, certificates, stopNode, clusterFile } = services.edge;
   const keyspaces = visibleKeyspaces(services);
-  const method = (name: string): MethodCalls =>
-    rpcMetrics.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
   const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
     members.map((member) => ({
       ...wireMember(member),
@@ -43,7 +39,6 @@ export function adminHandlers(
     }));
   return {
     ListMembers: unaryCall({
-      calls: method("ListMembers"),
       failed: detailedStatus,
       serve: async ({ serializable }, context) => {
         // The error names the missing nodes, unlike a timeout.
@@ -53,26 +48,22 @@ export function adminHandlers(
       encode: (members) => ({ members: wireMembers(members) }),
     }),
     ChangeMembership: unaryCall({
-      calls: method("ChangeMembership"),
       failed: detailedStatus,
       serve: (request, context) => cluster.change(requestOf(request), context),
       encode: ({ member, members }) => ({ id: member, members: wireMembers(members) }),
     }),
     MoveLeader: unaryCall({
-      calls: method("MoveLeader"),
       failed: detailedStatus,
       serve: ({ target_id }, context) =>
         cluster.moveLeader(target_id === "0" ? undefined : memberIdOf(target_id), context),
       encode: (leader) => ({ leader_id: leader }),
     }),
     ExplainHealing: unaryCall({
-      calls: method("ExplainHealing"),
       failed: detailedStatus,
       serve: () => cluster.explainHealing(),
       encode: (decisions) => ({ decisions: [...decisions, ...(keyspaces?.explain() ?? [])] }),
     }),
     DescribeNode: unaryCall({
-      calls: method("DescribeNode"),
       failed: detailedStatus,
       // An operator may restart the node right after a change of its files.
       serve: async (_, { identity }) => {
@@ -82,19 +73,16 @@ export function adminHandlers(
       encode: (isRoot) => describeNode(services, isRoot),
     }),
     DescribeLoad: unaryCall({
-      calls: method("DescribeLoad"),
       failed: detailedStatus,
       serve: () => load.describe(),
       encode: (described) => described,
     }),
     MeasurePrefixes: unaryCall({
-      calls: method("MeasurePrefixes"),
       failed: detailedStatus,
       serve: (request, context) => services.prefixSizes.measure(request, context),
       encode: wirePrefixes,
     }),
     StopNode: unaryCall({
-      calls: method("StopNode"),
       failed: detailedStatus,
       serve: async ({ force }, context) => {
         if (!force) await cluster.checkStop(context, keyspaces);
@@ -104,7 +92,6 @@ export function adminHandlers(
       encode: () => ({}),
     }),
     GetClusterFile: unaryCall({
-      calls: method("GetClusterFile"),
       failed: detailedStatus,
       serve: clusterFile,
       encode: (text) => ({ text }),

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import { status } from "@grpc/grpc-js";
 import { type CallContext, type Identity, rootProblem } from "@holdfast/api";
 import { hashPassword, nameOf, textOf } from "@holdfast/auth";
 import { Semaphore } from "@holdfast/base";
@@ -21,6 +21,7 @@ import {
 } from "@holdfast/protocol/commands";
 import { type Auth, isEmptyRange, keyRange } from "@holdfast/state-machine";
 import type { ClientServices } from "../../client-services.ts";
+import type { Counted, Methods } from "../counted-methods.ts";
 import { unaryCall } from "../unary-call.ts";
 
 export const PASSWORD_BYTES_MAX = 1_024;
@@ -43,40 +44,40 @@ const OPEN_CLUSTER: WireStatus = {
 /** The response of a call, or why there is none. */
 type Answer<Response> = Response | WireStatus | OperationResult;
 
+/** The methods whose names begin with `Prefix`. */
+type MethodsOf<Prefix extends string> = Methods<{
+  [Name in keyof AuthHandlers as Extract<Name, `${Prefix}${string}`>]: AuthHandlers[Name];
+}>;
+
 /** Creates the handlers of etcd's `Auth` service. */
-export function authHandlers(
-  services: ClientServices,
-): AuthHandlers & UntypedServiceImplementation {
+export function authHandlers(services: ClientServices): Methods<AuthHandlers> {
   const { authenticator } = services;
   const methods = new AuthMethods(services);
-  const logIn: AuthHandlers["Authenticate"] = methods.handler(
-    "Authenticate",
-    async (request, context) => {
-      const rejection = tooLong("password", request.password, PASSWORD_BYTES_MAX);
-      if (rejection !== undefined) return rejection;
-      const token = await authenticator.logIn(request, context);
-      return typeof token === "string" ? { token } : token;
-    },
-  );
+  const logIn: Counted<AuthHandlers["Authenticate"]> = methods.handler(async (request, context) => {
+    const rejection = tooLong("password", request.password, PASSWORD_BYTES_MAX);
+    if (rejection !== undefined) return rejection;
+    const token = await authenticator.logIn(request, context);
+    return typeof token === "string" ? { token } : token;
+  });
   return {
-    Authenticate: (call, respond) =>
-      logIn(call, (failure, response) => {
+    Authenticate: (calls) => (call, respond) =>
+      logIn(calls)(call, (failure, response) => {
         if (failure === null) (call as unknown as AuthorizedCall).connection.budget.logIn();
         respond(failure, response);
       }),
-    AuthEnable: methods.change("AuthEnable", async () =>
+    AuthEnable: methods.change(async () =>
       (await isInOpenCluster(services))
         ? OPEN_CLUSTER
         : { action: "enable", secret: randomBytes(SECRET_BYTES) },
     ),
-    AuthDisable: (call, respond) =>
-      methods.change("AuthDisable", async (_, context) => {
+    AuthDisable: (calls) => (call, respond) =>
+      methods.change(async (_, context) => {
         if (services.requiresAuthentication) return REQUIRED;
         const isConfirmed = call.metadata.get(ALLOW_ANONYMOUS_HEADER)[0] === "true";
         const rejection = isConfirmed ? undefined : await neededByKeyspaces(services, context);
         return rejection ?? { action: "disable" };
-      })(call, respond),
-    AuthStatus: methods.read("AuthStatus", ({ isEnabled, revision }) => ({
+      })(calls)(call, respond),
+    AuthStatus: methods.read(({ isEnabled, revision }) => ({
       enabled: isEnabled,
       authRevision: revision,
     })),
@@ -117,10 +118,10 @@ async function neededByKeyspaces(
   };
 }
 
-function userHandlers(methods: AuthMethods) {
+function userHandlers(methods: AuthMethods): MethodsOf<"User"> {
   const newPasswords = new Semaphore(1);
   return {
-    UserAdd: methods.change("UserAdd", async ({ name, password, options }: WireUserAdd) => {
+    UserAdd: methods.change(async ({ name, password, options }) => {
       const user = nameOf(name);
       const hasPassword = options?.no_password !== true;
       const rejection =
@@ -133,7 +134,7 @@ function userHandlers(methods: AuthMethods) {
       const hash = hasPassword ? await hashPassword(secret, newPasswords) : NO_HASH;
       return { action: "user-add", user, password: hash };
     }),
-    UserGet: methods.read("UserGet", (auth, { name }: Named, { identity }) => {
+    UserGet: methods.read((auth, { name }, { identity }) => {
       const user = nameOf(name);
       if (isHidden(auth, identity, () => identity?.name === user)) return DENIED;
       const found = auth.user(user);
@@ -141,31 +142,25 @@ function userHandlers(methods: AuthMethods) {
         ? statusOfFailure({ reason: "user-not-found" })
         : { roles: found.roles.map(textOf) };
     }),
-    UserList: methods.read("UserList", (auth, _request, { identity }) =>
+    UserList: methods.read((auth, _request, { identity }) =>
       rootProblem(auth, identity) === undefined ? { users: auth.users().map(textOf) } : DENIED,
     ),
-    UserDelete: methods.change("UserDelete", ({ name }: Named) => ({
+    UserDelete: methods.change(({ name }) => ({
       action: "user-delete",
       user: nameOf(name),
     })),
-    UserChangePassword: methods.change(
-      "UserChangePassword",
-      async ({ name, password }: Named & { readonly password: string }) => {
-        const invalidReason = invalidPassword(password);
-        if (invalidReason !== undefined) return invalidReason;
-        const hash = await hashPassword(password, newPasswords);
-        return { action: "user-password", user: nameOf(name), password: hash };
-      },
-    ),
-    UserGrantRole: methods.change(
-      "UserGrantRole",
-      ({ user, role }: { readonly user: string; readonly role: string }) => ({
-        action: "user-grant",
-        user: nameOf(user),
-        role: nameOf(role),
-      }),
-    ),
-    UserRevokeRole: methods.change("UserRevokeRole", ({ name, role }: Named & OfRole) => ({
+    UserChangePassword: methods.change(async ({ name, password }) => {
+      const invalidReason = invalidPassword(password);
+      if (invalidReason !== undefined) return invalidReason;
+      const hash = await hashPassword(password, newPasswords);
+      return { action: "user-password", user: nameOf(name), password: hash };
+    }),
+    UserGrantRole: methods.change(({ user, role }) => ({
+      action: "user-grant",
+      user: nameOf(user),
+      role: nameOf(role),
+    })),
+    UserRevokeRole: methods.change(({ name, role }) => ({
       action: "user-revoke",
       user: nameOf(name),
       role: nameOf(role),
@@ -173,13 +168,12 @@ function userHandlers(methods: AuthMethods) {
   };
 }
 
-function roleHandlers(methods: AuthMethods) {
+function roleHandlers(methods: AuthMethods): MethodsOf<"Role"> {
   return {
     RoleAdd: methods.change(
-      "RoleAdd",
-      ({ name }: Named) => invalidName("role", name) ?? { action: "role-add", role: nameOf(name) },
+      ({ name }) => invalidName("role", name) ?? { action: "role-add", role: nameOf(name) },
     ),
-    RoleGet: methods.read("RoleGet", (auth, request: OfRole, { identity }) => {
+    RoleGet: methods.read((auth, request, { identity }) => {
       const role = nameOf(request.role);
       const isOwn = () => auth.user(identity?.name ?? "")?.roles.includes(role) === true;
       if (isHidden(auth, identity, isOwn)) return DENIED;
@@ -188,53 +182,28 @@ function roleHandlers(methods: AuthMethods) {
         ? statusOfFailure({ reason: "role-not-found" })
         : { perm: found.map(wirePermission) };
     }),
-    RoleList: methods.read("RoleList", (auth, _request, { identity }) =>
+    RoleList: methods.read((auth, _request, { identity }) =>
       rootProblem(auth, identity) === undefined ? { roles: auth.roles().map(textOf) } : DENIED,
     ),
-    RoleDelete: methods.change("RoleDelete", ({ role }: OfRole) => ({
+    RoleDelete: methods.change(({ role }) => ({
       action: "role-delete",
       role: nameOf(role),
     })),
-    RoleGrantPermission: methods.change(
-      "RoleGrantPermission",
-      ({ name, perm }: Named & { readonly perm: WirePermission | null }) => {
-        if (perm === null) return invalid("permission not given");
-        const { key, range_end: rangeEnd, permType } = perm;
-        if (key.length === 0 || isEmptyRange(keyRange({ key, rangeEnd }))) {
-          return statusOfFailure({ reason: "invalid-auth-management" });
-        }
-        const type = permType.toLowerCase() as PermissionType;
-        return { action: "role-grant", role: nameOf(name), permission: { type, key, rangeEnd } };
-      },
-    ),
-    RoleRevokePermission: methods.change(
-      "RoleRevokePermission",
-      ({ role, key, range_end: rangeEnd }: OfRole & Omit<WirePermission, "permType">) => ({
-        action: "role-revoke",
-        role: nameOf(role),
-        range: { key, rangeEnd },
-      }),
-    ),
+    RoleGrantPermission: methods.change(({ name, perm }) => {
+      if (perm === null) return invalid("permission not given");
+      const { key, range_end: rangeEnd, permType } = perm;
+      if (key.length === 0 || isEmptyRange(keyRange({ key, rangeEnd }))) {
+        return statusOfFailure({ reason: "invalid-auth-management" });
+      }
+      const type = permType.toLowerCase() as PermissionType;
+      return { action: "role-grant", role: nameOf(name), permission: { type, key, rangeEnd } };
+    }),
+    RoleRevokePermission: methods.change(({ role, key, range_end: rangeEnd }) => ({
+      action: "role-revoke",
+      role: nameOf(role),
+      range: { key, rangeEnd },
+    })),
   };
-}
-
-interface Named {
-  readonly name: string;
-}
-
-interface OfRole {
-  readonly role: string;
-}
-
-interface WireUserAdd extends Named {
-  readonly password: string;
-  readonly options: { readonly no_password: boolean } | null;
-}
-
-interface WirePermission {
-  readonly permType: "READ" | "WRITE" | "READWRITE";
-  readonly key: Uint8Array;
-  readonly range_end: Uint8Array;
 }
 
 /**
@@ -249,12 +218,10 @@ class AuthMethods {
   }
 
   handler<Request, Response extends object>(
-    method: keyof AuthHandlers & string,
     serve: (request: Request, context: CallContext) => Promise<Answer<Response>>,
   ) {
-    const { headers, rpcMetrics } = this.#services;
+    const { headers } = this.#services;
     return unaryCall({
-      calls: rpcMetrics.method({ service: "etcdserverpb.Auth", method, type: "unary" }),
       serve: (request: Request, context) => serve(request, context),
       rejection: (answer: Answer<Response>) => {
         if ("details" in answer) return answer as WireStatus;
@@ -269,14 +236,13 @@ class AuthMethods {
 
   /** For a method that changes users or roles. */
   change<Request>(
-    method: keyof AuthHandlers & string,
     changeOf: (
       request: Request,
       context: CallContext,
     ) => AuthChange | WireStatus | Promise<AuthChange | WireStatus>,
   ) {
     const { replica, calls } = this.#services;
-    return this.handler<Request, object>(method, async (request, context) => {
+    return this.handler<Request, object>(async (request, context) => {
       const change = await changeOf(request, context);
       if ("details" in change) return change;
       return replica.propose({ kind: "auth", change }, calls.call(context));
@@ -285,11 +251,10 @@ class AuthMethods {
 
   /** For a method that reads users or roles, with all changes that were committed before. */
   read<Request, Response extends object>(
-    method: keyof AuthHandlers & string,
     read: (auth: Auth, request: Request, context: CallContext) => Response | WireStatus,
   ) {
     const { replica, calls } = this.#services;
-    return this.handler<Request, Response>(method, async (request, context) => {
+    return this.handler<Request, Response>(async (request, context) => {
       await replica.barrier(calls.call(context));
       const { auth } = replica;
       return auth === undefined ? DENIED : read(auth, request, context);

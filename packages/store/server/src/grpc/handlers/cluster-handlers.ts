@@ -1,4 +1,3 @@
-import type { UntypedServiceImplementation } from "@grpc/grpc-js";
 import type { ClusterMember, MembershipChange } from "@holdfast/api";
 import {
   addressList,
@@ -17,14 +16,12 @@ import {
   type WireMember,
 } from "@holdfast/protocol";
 import type { ClientServices } from "../../client-services.ts";
-import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
+import type { Methods } from "../counted-methods.ts";
 import { unaryCall } from "../unary-call.ts";
 
 /** etcdserverpb.Cluster. As in etcd, the revision in its headers is 0. */
-export function clusterHandlers(
-  services: ClientServices,
-): ClusterHandlers & UntypedServiceImplementation {
-  const { cluster, headers, rpcMetrics } = services;
+export function clusterHandlers(services: ClientServices): Methods<ClusterHandlers> {
+  const { cluster, headers } = services;
   const { certificates } = services.edge;
   /** etcd's clients show a member without a name as unstarted. */
   const wireMember = ({ isStarted, ...member }: ClusterMember): WireMember => ({
@@ -41,13 +38,11 @@ export function clusterHandlers(
   });
   return {
     MemberList: unaryCall({
-      calls: clusterMethod(rpcMetrics, "MemberList"),
       serve: ({ linearizable }, { timeoutMs, requireLeader }) =>
         cluster.members({ linearizable, timeoutMs, requireLeader }),
       encode: (members) => ({ header: header(), members: members.map(wireMember) }),
     }),
     MemberAdd: unaryCall({
-      calls: clusterMethod(rpcMetrics, "MemberAdd"),
       serve: ({ peerURLs, isLearner }, context) => {
         const peerAddress = peerAddressOf(peerURLs);
         const given = { name: "", clientAddress: "", peerAddress, learner: isLearner };
@@ -59,12 +54,10 @@ export function clusterHandlers(
       },
     }),
     MemberRemove: unaryCall({
-      calls: clusterMethod(rpcMetrics, "MemberRemove"),
       serve: ({ ID }, context) => cluster.change({ kind: "remove", id: memberIdOf(ID) }, context),
       encode: encodeChange,
     }),
     MemberUpdate: unaryCall({
-      calls: clusterMethod(rpcMetrics, "MemberUpdate"),
       serve: ({ ID, peerURLs }, context) => {
         const id = memberIdOf(ID);
         const isKnown = (): boolean => cluster.has(id);
@@ -74,7 +67,6 @@ export function clusterHandlers(
       encode: encodeChange,
     }),
     MemberPromote: unaryCall({
-      calls: clusterMethod(rpcMetrics, "MemberPromote"),
       serve: ({ ID }, context) => cluster.change({ kind: "promote", id: memberIdOf(ID) }, context),
       encode: encodeChange,
     }),
@@ -122,8 +114,4 @@ export function memberIdOf(id: string): MemberId {
 
 function invalidUrls(why: string): RejectedRequestError {
   return new RejectedRequestError("INVALID_MEMBER_URLS", why);
-}
-
-function clusterMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
-  return rpcMetrics.method({ service: "etcdserverpb.Cluster", method, type: "unary" });
 }

@@ -1,4 +1,4 @@
-import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import { status } from "@grpc/grpc-js";
 import {
   type ElectedLeader,
   type ElectionService,
@@ -17,19 +17,14 @@ import {
   type WireLeaderResponse,
   type WireStatus,
 } from "@holdfast/protocol";
-import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
+import type { Methods } from "../counted-methods.ts";
 import { RejectedCallError, serverStream } from "../server-stream.ts";
 import { unaryCall } from "../unary-call.ts";
 
 /** v3lockpb.Lock */
-export function lockHandlers(
-  locks: LockService,
-  headers: Headers,
-  rpcMetrics: RpcMetrics,
-): LockHandlers & UntypedServiceImplementation {
+export function lockHandlers(locks: LockService, headers: Headers): Methods<LockHandlers> {
   return {
     Lock: unaryCall({
-      calls: lockMethod(rpcMetrics, "Lock"),
       serve: ({ name, lease }, context, signal) =>
         resultOrRejection(
           locks.lock({ name, lease: BigInt(lease) }, { ...context, signal: signal() }),
@@ -41,7 +36,6 @@ export function lockHandlers(
       },
     }),
     Unlock: unaryCall({
-      calls: lockMethod(rpcMetrics, "Unlock"),
       serve: ({ key }, context) => resultOrRejection(locks.unlock(key, context)),
       rejection: statusOfRejected,
       encode: (revision) => {
@@ -56,8 +50,7 @@ export function lockHandlers(
 export function electionHandlers(
   elections: ElectionService,
   headers: Headers,
-  rpcMetrics: RpcMetrics,
-): ElectionHandlers & UntypedServiceImplementation {
+): Methods<ElectionHandlers> {
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const leaderResponse = ({ kv, revision }: ElectedLeader): WireLeaderResponse => ({
     header: header(revision),
@@ -65,7 +58,6 @@ export function electionHandlers(
   });
   return {
     Campaign: unaryCall({
-      calls: electionMethod(rpcMetrics, "Campaign"),
       serve: ({ name, lease, value }, context, signal) =>
         resultOrRejection(
           elections.campaign(
@@ -82,7 +74,6 @@ export function electionHandlers(
       },
     }),
     Proclaim: unaryCall({
-      calls: electionMethod(rpcMetrics, "Proclaim"),
       serve: ({ leader, value }, context) =>
         leader === null
           ? LEADER_MISSING
@@ -94,7 +85,6 @@ export function electionHandlers(
       },
     }),
     Resign: unaryCall({
-      calls: electionMethod(rpcMetrics, "Resign"),
       serve: ({ leader }, context) =>
         leader === null
           ? LEADER_MISSING
@@ -106,7 +96,6 @@ export function electionHandlers(
       },
     }),
     Leader: unaryCall({
-      calls: electionMethod(rpcMetrics, "Leader"),
       serve: ({ name }, context) => resultOrRejection(elections.leader(name, context)),
       rejection: statusOfRejected,
       encode: (found) => {
@@ -114,22 +103,15 @@ export function electionHandlers(
         return leaderResponse(found);
       },
     }),
-    Observe: serverStream({
-      calls: rpcMetrics.method({
-        service: "v3electionpb.Election",
-        method: "Observe",
-        type: "server_stream",
-      }),
-      serve: async function* ({ name }: { readonly name: Buffer }, context, signal) {
-        try {
-          for await (const leader of elections.observe(name, { ...context, signal })) {
-            yield leaderResponse(leader);
-          }
-        } catch (error) {
-          if (!(error instanceof RecipeRejectedError)) throw error;
-          throw new RejectedCallError(wireStatusOf(error));
+    Observe: serverStream(async function* ({ name }: { readonly name: Buffer }, context, signal) {
+      try {
+        for await (const leader of elections.observe(name, { ...context, signal })) {
+          yield leaderResponse(leader);
         }
-      },
+      } catch (error) {
+        if (!(error instanceof RecipeRejectedError)) throw error;
+        throw new RejectedCallError(wireStatusOf(error));
+      }
     }),
   };
 }
@@ -162,12 +144,4 @@ function statusOfRejected(result: unknown): WireStatus | undefined {
 
 function wireStatusOf(rejected: RecipeRejectedError): WireStatus {
   return { code: status[rejected.status], details: rejected.message };
-}
-
-function lockMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
-  return rpcMetrics.method({ service: "v3lockpb.Lock", method, type: "unary" });
-}
-
-function electionMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
-  return rpcMetrics.method({ service: "v3electionpb.Election", method, type: "unary" });
 }

@@ -1,9 +1,9 @@
-import type { UntypedServiceImplementation } from "@grpc/grpc-js";
 import { type CallContext, confirmRoot } from "@holdfast/api";
 import { KeyspaceError, type Keyspaces } from "@holdfast/keyspaces";
 import type { KeyspacesHandlers, WireKeyspace } from "@holdfast/protocol";
 import type { ReplicaCall } from "@holdfast/replica";
 import type { ClientServices } from "../../client-services.ts";
+import type { Methods } from "../counted-methods.ts";
 import { settingsOf, wireKeyspace, wireSettings } from "../keyspace-codec.ts";
 import { unaryCall } from "../unary-call.ts";
 import { detailedStatus } from "./admin-handlers.ts";
@@ -16,26 +16,19 @@ import { restoreHandler } from "./restore-handler.ts";
 const CHANGE_MS_MAX = 120_000;
 
 /** holdfast.v1.Keyspaces. `services` are those of the keyspace `default`. */
-export function keyspaceHandlers(
-  services: ClientServices,
-): KeyspacesHandlers & UntypedServiceImplementation {
-  const { replica, calls, rpcMetrics } = services;
+export function keyspaceHandlers(services: ClientServices): Methods<KeyspacesHandlers> {
+  const { replica, calls } = services;
   const { keyspaces } = services.edge.node;
   const method = <Request, Reply>(
-    name: string,
     serve: (request: Request, context: CallContext) => Promise<Reply>,
   ) =>
     unaryCall<Request, Promise<Reply>, Reply>({
-      calls: rpcMetrics.method({ service: "holdfast.v1.Keyspaces", method: name, type: "unary" }),
       failed: detailedStatus,
       serve,
       encode: (reply) => reply,
     });
-  const change = <Request, Reply>(
-    name: string,
-    serve: (request: Request, call: ReplicaCall) => Promise<Reply>,
-  ) =>
-    method(name, async (request: Request, context) => {
+  const change = <Request, Reply>(serve: (request: Request, call: ReplicaCall) => Promise<Reply>) =>
+    method(async (request: Request, context) => {
       // The client gets the reason of a timeout before its own deadline.
       const deadline =
         services.edge.clock.now() + Math.min(0.95 * context.timeoutMs, CHANGE_MS_MAX);
@@ -44,7 +37,7 @@ export function keyspaceHandlers(
       return serve(request, { ...call, deadline });
     });
   return {
-    CreateKeyspace: change("CreateKeyspace", async ({ name, replicas, settings }, call) => {
+    CreateKeyspace: change(async ({ name, replicas, settings }, call) => {
       await keyspaces.create(
         { name, replicas: Number(replicas ?? 3), ...settingsOf(settings) },
         call,
@@ -52,35 +45,35 @@ export function keyspaceHandlers(
       return describe(keyspaces, name);
     }),
     RestoreKeyspace: restoreHandler(services),
-    ListKeyspaces: method("ListKeyspaces", async (_request, context) => ({
+    ListKeyspaces: method(async (_request, context) => ({
       confirmed: await catchUp(services, context),
       keyspaces: keyspaces.list().map(wireKeyspace),
       absent: keyspaces.absent.map((each) => ({ ...each, settings: wireSettings(each) })),
       cluster_id: replica.status().clusterId ?? 0,
       drained_nodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
     })),
-    DescribeKeyspace: method("DescribeKeyspace", async ({ name }, context) => {
+    DescribeKeyspace: method(async ({ name }, context) => {
       await catchUp(services, context);
       await keyspaces.require(name, calls.call(context));
       return describe(keyspaces, name);
     }),
-    UpdateKeyspace: change("UpdateKeyspace", async ({ name, settings }, call) => {
+    UpdateKeyspace: change(async ({ name, settings }, call) => {
       await keyspaces.update(name, settingsOf(settings), call);
       return describe(keyspaces, name);
     }),
-    DropKeyspace: change("DropKeyspace", async ({ name }, call) => {
+    DropKeyspace: change(async ({ name }, call) => {
       await keyspaces.drop(name, call);
       return {};
     }),
-    ForgetKeyspace: change("ForgetKeyspace", async ({ name }, call) => {
+    ForgetKeyspace: change(async ({ name }, call) => {
       await keyspaces.forget(name, call);
       return {};
     }),
-    DrainNode: change("DrainNode", async ({ name, undo }, call) => {
+    DrainNode: change(async ({ name, undo }, call) => {
       await keyspaces.drain(name, !undo, call);
       return {};
     }),
-    Recover: method("Recover", (request, context) => recover(services, request, context)),
+    Recover: method((request, context) => recover(services, request, context)),
   };
 }
 

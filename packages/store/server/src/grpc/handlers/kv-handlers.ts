@@ -1,9 +1,4 @@
-import {
-  type handleServerStreamingCall,
-  type ServiceDefinition,
-  status,
-  type UntypedServiceImplementation,
-} from "@grpc/grpc-js";
+import { type ServiceDefinition, status } from "@grpc/grpc-js";
 import { rangeStreamRejection } from "@holdfast/api";
 import { assert } from "@holdfast/base";
 import type { StreamedResponse } from "@holdfast/grpc-http2";
@@ -24,7 +19,6 @@ import {
   statusOfRejection,
   statusOfResult,
   type WireHeader,
-  type WireRangeRequest,
   type WireRangeStreamResponse,
 } from "@holdfast/protocol";
 import {
@@ -35,24 +29,19 @@ import {
 } from "@holdfast/protocol/commands";
 import { isReadOnlyTxn } from "@holdfast/state-machine";
 import type { ClientServices } from "../../client-services.ts";
-import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
+import type { Counted, Methods } from "../counted-methods.ts";
 import { isLarge, LargeKvResponse } from "../large-kv-responses.ts";
 import { RejectedCallError, serverStream } from "../server-stream.ts";
 import { StreamedRanges } from "../streamed-ranges.ts";
 import { unaryCall } from "../unary-call.ts";
 import type { WriteResponses } from "../write-responses.ts";
 
-type Served = Pick<KVHandlers, "Range" | "RangeStream" | "Put" | "DeleteRange" | "Txn" | "Compact">;
-
-/**
- * etcdserverpb.KV. gRPC answers UNIMPLEMENTED for other methods. The serializers of `service`
- * encode large responses.
- */
+/** etcdserverpb.KV. The serializers of `service` encode large responses. */
 export function kvHandlers(
   services: ClientServices,
   service: ServiceDefinition,
-): Served & UntypedServiceImplementation {
-  const { executor, headers, rpcMetrics } = services;
+): Methods<KVHandlers> {
+  const { executor, headers } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const { encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
     service,
@@ -63,7 +52,6 @@ export function kvHandlers(
     Range: rangeCall(services, service),
     RangeStream: rangeStreamCall(services),
     Put: unaryCall({
-      calls: kvMethod(rpcMetrics, "Put"),
       serve: (request, context) => executor.run(decodePut(request), context),
       rejection: statusOfResult,
       encode: (result) => {
@@ -72,7 +60,6 @@ export function kvHandlers(
       },
     }),
     DeleteRange: unaryCall({
-      calls: kvMethod(rpcMetrics, "DeleteRange"),
       serve: (request, context) => {
         const result = executor.run(decodeDeleteRange(request), context);
         return result instanceof Promise
@@ -86,7 +73,6 @@ export function kvHandlers(
       },
     }),
     Txn: unaryCall({
-      calls: kvMethod(rpcMetrics, "Txn"),
       serve: (request, context) => {
         const serializable = isSerializableTxn(request);
         const txn = decodeTxn(request);
@@ -103,7 +89,6 @@ export function kvHandlers(
       },
     }),
     Compact: unaryCall({
-      calls: kvMethod(rpcMetrics, "Compact"),
       serve: (request, context) =>
         executor.run({ ...decodeCompaction(request), physical: request.physical }, context),
       rejection: statusOfResult,
@@ -119,8 +104,11 @@ export function kvHandlers(
  * Range: a small response is encoded at once, a large one in slices, and one that is too large for
  * memory while it is sent.
  */
-function rangeCall(services: ClientServices, service: ServiceDefinition): Served["Range"] {
-  const { executor, headers, rpcMetrics } = services;
+function rangeCall(
+  services: ClientServices,
+  service: ServiceDefinition,
+): Counted<KVHandlers["Range"]> {
+  const { executor, headers } = services;
   const large = new LargeKvResponse(service);
   const streamed = new StreamedRanges(services, service);
   const encodeIfLarge = (answer: RangeOutcome): RangeOutcome | Promise<Buffer> =>
@@ -128,7 +116,6 @@ function rangeCall(services: ClientServices, service: ServiceDefinition): Served
       ? answer
       : large.range(encodeHeader(headers.at(answer.revision)), answer);
   return unaryCall({
-    calls: kvMethod(rpcMetrics, "Range"),
     serve: (request, context) => {
       const query = decodeRange(request);
       const read = { ...context, serializable: request.serializable };
@@ -180,36 +167,24 @@ function encodersOfLarge(
 function rangeStreamCall({
   executor,
   headers,
-  rpcMetrics,
-}: ClientServices): handleServerStreamingCall<WireRangeRequest, WireRangeStreamResponse> {
-  return serverStream({
-    calls: rpcMetrics.method({
-      service: "etcdserverpb.KV",
-      method: "RangeStream",
-      type: "server_stream",
-    }),
-    serve: async function* (request: WireRangeRequest, context) {
-      const query = decodeRange(request);
-      const reason = rangeStreamRejection(query);
-      if (reason !== undefined) {
-        throw new RejectedCallError({ code: status.UNIMPLEMENTED, details: reason });
-      }
-      const { serializable } = request;
-      const chunks = executor.stream(query, { ...context, serializable });
-      if ("kind" in chunks) throw new RejectedCallError(statusOfRejection(chunks));
-      for await (const chunk of chunks) {
-        if ("kind" in chunk) throw new RejectedCallError(statusOfRejection(chunk));
-        const { kvs, end } = chunk;
-        const range_response =
-          end === undefined
-            ? { kvs: kvs.map(encodeKeyValue) }
-            : encodeRange(encodeHeader(headers.at(end.revision)), { ...end, kvs });
-        yield { range_response } satisfies WireRangeStreamResponse;
-      }
-    },
+}: ClientServices): Counted<KVHandlers["RangeStream"]> {
+  return serverStream(async function* (request, context) {
+    const query = decodeRange(request);
+    const reason = rangeStreamRejection(query);
+    if (reason !== undefined) {
+      throw new RejectedCallError({ code: status.UNIMPLEMENTED, details: reason });
+    }
+    const { serializable } = request;
+    const chunks = executor.stream(query, { ...context, serializable });
+    if ("kind" in chunks) throw new RejectedCallError(statusOfRejection(chunks));
+    for await (const chunk of chunks) {
+      if ("kind" in chunk) throw new RejectedCallError(statusOfRejection(chunk));
+      const { kvs, end } = chunk;
+      const range_response =
+        end === undefined
+          ? { kvs: kvs.map(encodeKeyValue) }
+          : encodeRange(encodeHeader(headers.at(end.revision)), { ...end, kvs });
+      yield { range_response } satisfies WireRangeStreamResponse;
+    }
   });
-}
-
-function kvMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
-  return rpcMetrics.method({ service: "etcdserverpb.KV", method, type: "unary" });
 }

@@ -1,4 +1,4 @@
-import type { ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
+import type { ServiceDefinition } from "@grpc/grpc-js";
 import { assert } from "@holdfast/base";
 import {
   decodeLeaseGrant,
@@ -12,7 +12,7 @@ import {
   type WireHeader,
 } from "@holdfast/protocol";
 import type { ClientServices } from "../../client-services.ts";
-import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
+import type { Methods } from "../counted-methods.ts";
 import { encodeInSlices } from "../encode-in-slices.ts";
 import { contextOf, unaryCall } from "../unary-call.ts";
 
@@ -26,18 +26,12 @@ const ITEMS_PER_ITERATION = 2_000;
 export function leaseHandlers(
   services: ClientServices,
   service: ServiceDefinition,
-): LeaseHandlers & UntypedServiceImplementation {
-  const { lease, keepAlives, headers, rpcMetrics } = services;
+): Methods<LeaseHandlers> {
+  const { lease, keepAlives, headers } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const headerNow = (): WireHeader => header(headers.replicaStatus().revision);
-  const keepAliveCalls = rpcMetrics.method({
-    service: "etcdserverpb.Lease",
-    method: "LeaseKeepAlive",
-    type: "bidi_stream",
-  });
   return {
     LeaseGrant: unaryCall({
-      calls: leaseMethod(rpcMetrics, "LeaseGrant"),
       serve: (request, context) => lease.grant(decodeLeaseGrant(request), context),
       rejection: (result) => (result.kind === "granted" ? undefined : statusOfResult(result)),
       encode: (granted) => {
@@ -46,7 +40,6 @@ export function leaseHandlers(
       },
     }),
     LeaseRevoke: unaryCall({
-      calls: leaseMethod(rpcMetrics, "LeaseRevoke"),
       serve: (request, context) => lease.revoke(decodeLeaseId(request), context),
       rejection: statusOfResult,
       encode: (result) => {
@@ -55,7 +48,6 @@ export function leaseHandlers(
       },
     }),
     LeaseTimeToLive: unaryCall({
-      calls: leaseMethod(rpcMetrics, "LeaseTimeToLive"),
       serve: async (request, context) => {
         const id = decodeLeaseId(request);
         const found = { id, ...(await lease.timeToLive({ id, keys: request.keys }, context)) };
@@ -70,7 +62,6 @@ export function leaseHandlers(
       encode: (found) => encodeLeaseTimeToLive(headerNow(), found),
     }),
     LeaseLeases: unaryCall({
-      calls: leaseMethod(rpcMetrics, "LeaseLeases"),
       serve: async (_, context) => {
         const ids = await lease.leases(context);
         if (ids.length <= ITEMS_PER_ITERATION) return ids;
@@ -83,9 +74,9 @@ export function leaseHandlers(
       },
       encode: (ids) => encodeLeases(headerNow(), ids),
     }),
-    LeaseKeepAlive: (call) => {
-      keepAliveCalls.streamStarted(call);
-      keepAlives.open(call, contextOf(call), keepAliveCalls);
+    LeaseKeepAlive: (calls) => (call) => {
+      calls.streamStarted(call);
+      keepAlives.open(call, contextOf(call), calls);
     },
   };
 }
@@ -103,8 +94,4 @@ function* inSlices<Item>(
     yield withItems(items.slice(at, at + ITEMS_PER_ITERATION));
   }
   yield withoutItems();
-}
-
-function leaseMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
-  return rpcMetrics.method({ service: "etcdserverpb.Lease", method, type: "unary" });
 }

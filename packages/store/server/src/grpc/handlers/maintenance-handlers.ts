@@ -1,8 +1,4 @@
-import {
-  type handleServerStreamingCall,
-  status,
-  type UntypedServiceImplementation,
-} from "@grpc/grpc-js";
+import { status } from "@grpc/grpc-js";
 import { type AlarmService, type CallContext, ETCD_CLUSTER_VERSION } from "@holdfast/api";
 import { snapshotFileParts } from "@holdfast/backup";
 import { assert, ETCD_VERSION, hexId, isWireId, type MemberId, problemText } from "@holdfast/base";
@@ -20,20 +16,13 @@ import {
   statusOfRejection,
   statusOfResult,
   type WireDowngradeRequest,
-  type WireSnapshotRequest,
-  type WireSnapshotResponse,
   type WireStatus,
 } from "@holdfast/protocol";
 import type { Alarm, OperationResult } from "@holdfast/protocol/commands";
 import type { ClientServices } from "../../client-services.ts";
-import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
+import type { Counted, Methods } from "../counted-methods.ts";
 import { serverStream } from "../server-stream.ts";
 import { unaryCall } from "../unary-call.ts";
-
-type Served = Pick<
-  MaintenanceHandlers,
-  "Status" | "Alarm" | "Hash" | "HashKV" | "MoveLeader" | "Snapshot" | "Defragment" | "Downgrade"
->;
 
 /** The reported size must not be 0, because etcdctl 3.7 divides by it. */
 const DB_BYTES_MIN = 1;
@@ -51,14 +40,11 @@ const NO_DOWNGRADE: WireStatus = {
   details: "holdfast: the data is in Holdfast's own formats and cannot be downgraded to etcd's",
 };
 
-/** etcdserverpb.Maintenance. gRPC answers UNIMPLEMENTED for the other methods. */
-export function maintenanceHandlers(
-  services: ClientServices,
-): Served & UntypedServiceImplementation {
+/** etcdserverpb.Maintenance. */
+export function maintenanceHandlers(services: ClientServices): Methods<MaintenanceHandlers> {
   const { maintenance, headers, rpcMetrics } = services;
   return {
     Status: unaryCall({
-      calls: maintenanceMethod(rpcMetrics, "Status"),
       serve: () => {
         maintenance.checkRunning();
         return maintenance.status();
@@ -81,7 +67,6 @@ export function maintenanceHandlers(
     }),
     Alarm: alarmCall(services),
     Hash: unaryCall({
-      calls: maintenanceMethod(rpcMetrics, "Hash"),
       serve: (_request, context) => maintenance.hash(context),
       encode: ({ hash, storeRevision }) => ({
         header: encodeHeader(headers.at(storeRevision)),
@@ -89,7 +74,6 @@ export function maintenanceHandlers(
       }),
     }),
     HashKV: unaryCall({
-      calls: maintenanceMethod(rpcMetrics, "HashKV"),
       serve: (request, context) => maintenance.hashKv(decodeHashKv(request), context),
       rejection: (found) => ("kind" in found ? statusOfRejection(found) : undefined),
       encode: (found) => {
@@ -98,7 +82,6 @@ export function maintenanceHandlers(
       },
     }),
     MoveLeader: unaryCall({
-      calls: maintenanceMethod(rpcMetrics, "MoveLeader"),
       serve: ({ targetID }, context) => maintenance.moveLeader(transferTarget(targetID), context),
       rejection: (leader) => (leader === undefined ? NOT_LEADER : undefined),
       failed: ({ code }, usualStatus) =>
@@ -108,7 +91,6 @@ export function maintenanceHandlers(
     }),
     Snapshot: snapshotCall(services),
     Defragment: unaryCall({
-      calls: maintenanceMethod(rpcMetrics, "Defragment"),
       serve: async (_request, context) => {
         const since = performance.now();
         await maintenance.defragment(context);
@@ -117,7 +99,6 @@ export function maintenanceHandlers(
       encode: () => ({}),
     }),
     Downgrade: unaryCall({
-      calls: maintenanceMethod(rpcMetrics, "Downgrade"),
       serve: (request) => request,
       rejection: downgradeRejection,
       encode: () => ({
@@ -134,11 +115,9 @@ type AlarmReply = { readonly kind: "alarms"; readonly alarms: readonly Alarm[] }
 function alarmCall({
   alarms,
   headers,
-  rpcMetrics,
   logger,
-}: ClientServices): MaintenanceHandlers["Alarm"] {
+}: ClientServices): Counted<MaintenanceHandlers["Alarm"]> {
   return unaryCall({
-    calls: maintenanceMethod(rpcMetrics, "Alarm"),
     serve: async (wire, context) => {
       const request = decodeAlarmRequest(wire);
       const response = await handleAlarm(alarms, request, context);
@@ -188,33 +167,25 @@ function snapshotCall({
   edge,
   maintenance,
   headers,
-  rpcMetrics,
-}: ClientServices): handleServerStreamingCall<WireSnapshotRequest, WireSnapshotResponse> {
-  return serverStream({
-    calls: rpcMetrics.method({
-      service: "etcdserverpb.Maintenance",
-      method: "Snapshot",
-      type: "server_stream",
-    }),
-    serve: async function* (_request: WireSnapshotRequest, context) {
-      const backup = await maintenance.openClientSnapshot(context);
-      try {
-        const { clusterId, memberId } = headers.at(backup.revision);
-        const otherKeyspaces = keyspace === undefined ? edge.node.keyspaces.list().length : 0;
-        for await (const part of snapshotFileParts(backup, {
-          clusterId,
-          memberId,
-          otherKeyspaces,
-        })) {
-          const { blob, remainingBytes } = part;
-          yield { blob, remaining_bytes: remainingBytes, version: ETCD_CLUSTER_VERSION };
-          edge.streamGarbage?.count(blob.length);
-        }
-        maintenance.savedAt = Date.now();
-      } finally {
-        await backup.close();
+}: ClientServices): Counted<MaintenanceHandlers["Snapshot"]> {
+  return serverStream(async function* (_request, context) {
+    const backup = await maintenance.openClientSnapshot(context);
+    try {
+      const { clusterId, memberId } = headers.at(backup.revision);
+      const otherKeyspaces = keyspace === undefined ? edge.node.keyspaces.list().length : 0;
+      for await (const part of snapshotFileParts(backup, {
+        clusterId,
+        memberId,
+        otherKeyspaces,
+      })) {
+        const { blob, remainingBytes } = part;
+        yield { blob, remaining_bytes: remainingBytes, version: ETCD_CLUSTER_VERSION };
+        edge.streamGarbage?.count(blob.length);
       }
-    },
+      maintenance.savedAt = Date.now();
+    } finally {
+      await backup.close();
+    }
   });
 }
 
@@ -247,8 +218,4 @@ function transferTarget(id: string): MemberId {
   const number = Number(id);
   if (isWireId(number)) return number as MemberId;
   throw new RejectedRequestError("BAD_TRANSFER_TARGET", `member ${hexId(BigInt(id))} not found`);
-}
-
-function maintenanceMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
-  return rpcMetrics.method({ service: "etcdserverpb.Maintenance", method, type: "unary" });
 }

@@ -6,6 +6,7 @@ import { KeyspaceError } from "@holdfast/keyspaces";
 import { type KeyspacesHandlers, statusOfError, type WireRestoreRequest } from "@holdfast/protocol";
 import { NoSpaceError, RequestTimedOutError } from "@holdfast/replica";
 import type { ClientServices } from "../../client-services.ts";
+import type { Counted } from "../counted-methods.ts";
 import { settingsOf } from "../keyspace-codec.ts";
 import { contextOf } from "../unary-call.ts";
 import { detailedStatus } from "./admin-handlers.ts";
@@ -19,13 +20,8 @@ type Handler = KeyspacesHandlers["RestoreKeyspace"];
 type Call = Parameters<Handler>[0];
 
 /** holdfast.v1.Keyspaces/RestoreKeyspace. `services` are those of the keyspace `default`. */
-export function restoreHandler(services: ClientServices): Handler {
-  const calls = services.rpcMetrics.method({
-    service: "holdfast.v1.Keyspaces",
-    method: "RestoreKeyspace",
-    type: "bidi_stream",
-  });
-  return (call) => {
+export function restoreHandler(services: ClientServices): Counted<Handler> {
+  return (calls) => (call) => {
     calls.started();
     restore(call, services).then(
       () => calls.ended(status.OK),

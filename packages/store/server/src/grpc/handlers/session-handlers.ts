@@ -3,7 +3,6 @@ import {
   type ServerDuplexStream,
   type ServiceDefinition,
   status,
-  type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
 import type {
   ResponseReservation,
@@ -22,8 +21,8 @@ import {
   wholeNumberOf,
 } from "@holdfast/protocol";
 import { clientOf } from "../../requests/request-client.ts";
-import type { RpcMetrics } from "../../requests/rpc-metrics.ts";
 import { CallOutbox } from "../call-outbox.ts";
+import type { Methods } from "../counted-methods.ts";
 import { nested } from "../large-kv-responses.ts";
 import { identityOf } from "../unary-call.ts";
 
@@ -68,16 +67,10 @@ export function withoutLargeCopies(service: ServiceDefinition): ServiceDefinitio
 /** holdfast.v1.Session */
 export function sessionHandlers(
   sessions: SessionService,
-  rpcMetrics: RpcMetrics,
   audit?: AuditLog,
-): SessionHandlers & UntypedServiceImplementation {
-  const calls = rpcMetrics.method({
-    service: "holdfast.v1.Session",
-    method: "Open",
-    type: "bidi_stream",
-  });
+): Methods<SessionHandlers> {
   return {
-    Open: (call) => {
+    Open: (calls) => (call) => {
       calls.streamStarted(call);
       const outbox = new CallOutbox(call, { calls, bytesMax: OUTBOX_BYTES_MAX });
       try {

@@ -1,4 +1,3 @@
-import type { UntypedServiceImplementation } from "@grpc/grpc-js";
 import { assert } from "@holdfast/base";
 import {
   checkSums,
@@ -9,16 +8,13 @@ import {
   type TxnCallHandlers,
 } from "@holdfast/protocol";
 import type { ClientServices } from "../../client-services.ts";
+import type { Methods } from "../counted-methods.ts";
 import { unaryCall } from "../unary-call.ts";
 
 /** holdfast.v1.KV. */
-export function txnCallHandlers({
-  executor,
-  rpcMetrics,
-}: ClientServices): TxnCallHandlers & UntypedServiceImplementation {
+export function txnCallHandlers({ executor }: ClientServices): Methods<TxnCallHandlers> {
   return {
     Txn: unaryCall({
-      calls: rpcMetrics.method({ service: "holdfast.v1.KV", method: "Txn", type: "unary" }),
       serve: async (request, context) => {
         const txn = decodeTxnCall(request);
         if (executor.rejectionOf(txn) === undefined) checkSums(txn);

@@ -1,4 +1,4 @@
-import type { ServerDuplexStream, UntypedServiceImplementation } from "@grpc/grpc-js";
+import type { ServerDuplexStream } from "@grpc/grpc-js";
 import type { WatchRejection, WatchStream } from "@holdfast/api";
 import type { AuditLog } from "@holdfast/auth";
 import type { EventLoop } from "@holdfast/base";
@@ -12,6 +12,7 @@ import {
 import { ReplicaStoppedError } from "@holdfast/replica";
 import type { ClientServices } from "../../client-services.ts";
 import { CallOutbox } from "../call-outbox.ts";
+import type { Methods } from "../counted-methods.ts";
 import { EventEncoder } from "../event-encoder.ts";
 import { contextOf } from "../unary-call.ts";
 import { type WatchOutbox, type WatchResponse, WatchResponses } from "../watch-responses.ts";
@@ -37,14 +38,11 @@ export const HAND_OVER = "hand-over";
 export function watchHandlers({
   watches,
   headers,
-  rpcMetrics,
   edge: { eventLoop, audit },
-}: ClientServices): WatchHandlers & UntypedServiceImplementation {
-  const name = { service: "etcdserverpb.Watch", method: "Watch", type: "bidi_stream" } as const;
-  const calls = rpcMetrics.method(name);
+}: ClientServices): Methods<WatchHandlers> {
   const encoder = new EventEncoder();
   return {
-    Watch: (call: Call) => {
+    Watch: (calls) => (call: Call) => {
       calls.streamStarted(call);
       let stream: WatchStream | undefined;
       const responseRead = (): void => stream?.responsesRead();
