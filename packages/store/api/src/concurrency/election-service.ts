@@ -6,6 +6,7 @@ import type { WatchService } from "../watch/watch-service.ts";
 import { KeyWatcher } from "./key-watcher.ts";
 import {
   type Claim,
+  type HeldClaim,
   type LockQueue,
   type NoDeadlineContext,
   RecipeRejectedError,
@@ -36,13 +37,11 @@ export class ElectionService {
   }
 
   /** Resolves when the caller leads. If the lease has a claim already, its value is replaced. */
-  async campaign(
+  campaign(
     request: { readonly name: Uint8Array; readonly lease: bigint; readonly value: Uint8Array },
     context: NoDeadlineContext,
-  ): Promise<{ readonly claim: Claim; readonly revision: Revision }> {
-    const { claim, isFirst, storeRevision } = await this.#queue.claim(request, context);
-    if (isFirst) return { claim, revision: storeRevision };
-    return { claim, revision: await this.#queue.untilFirst(claim, EXPIRED, context) };
+  ): Promise<HeldClaim> {
+    return this.#queue.acquire(request, EXPIRED, context);
   }
 
   /**

@@ -67,12 +67,11 @@ export interface Claim {
   readonly modRevision: Revision;
 }
 
-/** A claim that a call has added or taken over. */
-export interface Claimed {
+/** A claim that is the first one, so that it holds the lock. */
+export interface HeldClaim {
   readonly claim: Claim;
-  /** Whether the claim is the first one, so that it holds the lock. */
-  readonly isFirst: boolean;
-  readonly storeRevision: Revision;
+  /** A revision of the store at which the claim was first. */
+  readonly revision: Revision;
 }
 
 /**
@@ -110,17 +109,19 @@ export class LockQueue {
   }
 
   /**
-   * Adds a claim for a lease. If the lease has one already, this call takes it over, so that the
-   * claim remains when an earlier call of the same client ends. Without a value the claim keeps its
-   * own.
+   * Adds a claim for a lease, and resolves when it is the first one. If the lease has a claim
+   * already, this call takes it over, so that the claim remains when an earlier call of the same
+   * client ends. Without a value the claim keeps its own.
    *
    * Rejects if the caller has cancelled the call in the meantime, and then removes the claim if it
    * is new.
    */
-  async claim(
+  async acquire(
     request: { readonly name: Uint8Array; readonly lease: bigint; readonly value?: Uint8Array },
-    { requireLeader, identity, signal }: NoDeadlineContext,
-  ): Promise<Claimed> {
+    expired: string,
+    caller: NoDeadlineContext,
+  ): Promise<HeldClaim> {
+    const { requireLeader, identity, signal } = caller;
     const context = { timeoutMs: STEP_MS, requireLeader, identity };
     const { name, value = EMPTY } = request;
     const lease = request.lease === 0n ? await this.#grantLease(context) : request.lease;
@@ -146,10 +147,10 @@ export class LockQueue {
       throw abortedError();
     }
     const first = rangeAt(result, 1).kvs[0];
+    const isFirst = first === undefined || first.createRevision === revision;
     return {
       claim,
-      isFirst: first === undefined || first.createRevision === revision,
-      storeRevision: result.revision,
+      revision: isFirst ? result.revision : await this.#untilFirst(claim, expired, caller),
     };
   }
 
@@ -161,7 +162,7 @@ export class LockQueue {
    * caller cancels the call, removes the claim so that the claims behind it need not wait, unless a
    * later call has taken the claim over.
    */
-  async untilFirst(claim: Claim, expired: string, context: NoDeadlineContext): Promise<Revision> {
+  async #untilFirst(claim: Claim, expired: string, context: NoDeadlineContext): Promise<Revision> {
     const { signal, identity } = context;
     // As in etcd, only the start of a unary call requires a leader. jetcd always asks for one.
     const requireLeader = false;

@@ -36,10 +36,8 @@ export class LockService {
     request: { readonly name: Uint8Array; readonly lease: bigint },
     context: NoDeadlineContext,
   ): Promise<HeldLock> {
-    const { claim, isFirst, storeRevision } = await this.#queue.claim(request, context);
-    const { key } = claim;
-    if (isFirst) return { key, revision: storeRevision };
-    return { key, revision: await this.#queue.untilFirst(claim, EXPIRED, context) };
+    const { claim, revision } = await this.#queue.acquire(request, EXPIRED, context);
+    return { key: claim.key, revision };
   }
 
   /** Releases a lock if it is held. Resolves with the store's revision. */

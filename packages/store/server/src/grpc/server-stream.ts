@@ -1,9 +1,9 @@
 import { type handleServerStreamingCall, type ServerWritableStream, status } from "@grpc/grpc-js";
 import type { CallContext } from "@holdfast/api";
-import { statusOfError, type WireStatus } from "@holdfast/protocol";
+import type { WireStatus } from "@holdfast/protocol";
 import type { MethodCalls } from "../requests/rpc-metrics.ts";
 import type { Counted } from "./counted-methods.ts";
-import { abortSignalOf, contextOf } from "./unary-call.ts";
+import { abortSignalOf, contextOf, knownStatus } from "./unary-call.ts";
 
 /**
  * Creates the messages of a stream, only as fast as the client reads. After the client has left,
@@ -60,7 +60,7 @@ async function send<Request, Response>(
     const final =
       error instanceof RejectedCallError
         ? error.status
-        : (statusOfError(error) ?? calls.unexpected(error));
+        : (knownStatus(error) ?? calls.unexpected(error));
     call.emit("error", final);
     return final.code;
   }

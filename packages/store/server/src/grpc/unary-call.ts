@@ -6,12 +6,13 @@ import {
   type sendUnaryData,
   status,
 } from "@grpc/grpc-js";
-import type {
-  CallContext,
-  Caller,
-  Identity,
-  RequestClient,
-  ResponseReservation,
+import {
+  type CallContext,
+  type Caller,
+  type Identity,
+  RecipeRejectedError,
+  type RequestClient,
+  type ResponseReservation,
 } from "@holdfast/api";
 import {
   type AbortSignalLike,
@@ -221,12 +222,18 @@ function fail<Request, Served, Response>(
   failure: unknown,
   caller: GrpcCaller,
 ): void {
-  const known = statusOfError(failure);
+  const known = knownStatus(failure);
   const sent =
     known !== undefined && failure instanceof HoldfastError
       ? (method.failed?.(failure, known) ?? retryHint(failure, known))
       : undefined;
   reject(callback, known ?? caller.calls.unexpected(failure), caller, sent);
+}
+
+/** Returns the status of a failure; `undefined` if the failure is unexpected. */
+export function knownStatus(failure: unknown): WireStatus | undefined {
+  if (!(failure instanceof RecipeRejectedError)) return statusOfError(failure);
+  return { code: status[failure.status], details: failure.message };
 }
 
 function retryHint(failure: HoldfastError, known: WireStatus): Partial<StatusObject> {
