@@ -8,7 +8,7 @@ import {
 } from "@grpc/grpc-js";
 import { encodeWatchResponse } from "@holdfast/protocol";
 import { onTestFinished } from "vitest";
-import { loadEtcdProtocol } from "../src/grpc/etcd-protocol.ts";
+import { loadProtocol } from "../src/grpc/client-protocol.ts";
 
 export interface CreateRequest {
   readonly start_revision: string;
@@ -34,7 +34,7 @@ export class WatchNode {
     const calls: Call[] = [];
     let arrived = (): void => undefined;
     server.addService(
-      loadEtcdProtocol().etcdserverpb.Watch.service as unknown as ServiceDefinition,
+      loadProtocol().etcdserverpb.Watch.service as unknown as ServiceDefinition,
       {
         Watch: (call: Call) => {
           calls.push(call);

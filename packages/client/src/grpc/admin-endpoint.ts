@@ -1,23 +1,13 @@
-import {
-  type ChannelCredentials,
-  type ChannelOptions,
-  loadPackageDefinition,
-  Metadata,
-  type ServiceError,
-} from "@grpc/grpc-js";
+import type { ServiceError } from "@grpc/grpc-js";
 import {
   type AdminClient,
-  CLIENT_DEFINITION,
   type DescribeLoadReply__Output,
   decodeNodeProblems,
-  endLater,
   type MeasurePrefixesReply__Output,
   type WireAdminMemberRead,
   type WireMembershipRequest,
-  type WireNodeProblems,
 } from "@holdfast/protocol";
 import type { Outcome } from "@holdfast/protocol/runtime";
-import { onAbort } from "../core/abort-signals.ts";
 import type {
   AdminNode,
   ClusterMember,
@@ -30,33 +20,23 @@ import type { KeysSize, MeasureOptions, PrefixSizes } from "../core/cluster/pref
 import type { ErrorCode } from "../core/error-codes.ts";
 import { toBytes } from "../core/keys/key-selector.ts";
 import { abortedError, RequestError } from "../core/request-error.ts";
+import { loadProtocol } from "./client-protocol.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";
 import { accessError } from "./login.ts";
 import { NodeAccess } from "./node-access.ts";
-
-interface AdminProtocol {
-  readonly holdfast: {
-    readonly v1: {
-      readonly Admin: new (
-        address: string,
-        channelCredentials: ChannelCredentials,
-        options: ChannelOptions,
-      ) => AdminClient;
-    };
-  };
-}
+import { UnaryCalls } from "./unary-calls.ts";
 
 /** Calls one node's `holdfast.v1.Admin` service, which forwards changes to the leader. */
 export class AdminEndpoint implements AdminNode {
   readonly address: string;
-  readonly #user: string | undefined;
-  readonly #client: AdminClient;
+  readonly #admin: UnaryCalls<AdminClient>;
 
   constructor(address: string, access: NodeAccess = new NodeAccess()) {
-    this.#user = access.logIn.user;
+    const { user } = access.logIn;
     this.address = address;
-    this.#client = new (loadAdminProtocol().holdfast.v1.Admin)(...access.to(address));
+    const client = new (loadProtocol().holdfast.v1.Admin)(...access.to(address));
+    this.#admin = new UnaryCalls(client, (error) => adminErrorOf(address, error, user));
   }
 
   /**
@@ -68,9 +48,7 @@ export class AdminEndpoint implements AdminNode {
     serializable = false,
     ...call
   }: EndpointCall & { readonly serializable?: boolean }): Promise<readonly ClusterMember[]> {
-    const { members } = await this.#ask<{ members: WireAdminMemberRead[] }>((settle) =>
-      this.#client.ListMembers({ serializable }, new Metadata(), deadlineOf(call), settle),
-    );
+    const { members } = await this.#admin.call("ListMembers", { serializable }, call);
     return members.map(memberOf);
   }
 
@@ -81,9 +59,7 @@ export class AdminEndpoint implements AdminNode {
    */
   async change(change: MembershipChange, call: EndpointCall): Promise<MembershipChanged> {
     const request = wireChange(change);
-    const reply = await this.#ask<{ id: string; members: WireAdminMemberRead[] }>((settle) =>
-      this.#client.ChangeMembership(request, new Metadata(), deadlineOf(call), settle),
-    );
+    const reply = await this.#admin.call("ChangeMembership", request, call);
     return { id: Number(reply.id), members: reply.members.map(memberOf) };
   }
 
@@ -94,9 +70,7 @@ export class AdminEndpoint implements AdminNode {
    */
   async moveLeader(target: number | undefined, call: EndpointCall): Promise<number> {
     const request = { target_id: target ?? 0 };
-    const { leader_id } = await this.#ask<{ leader_id: string }>((settle) =>
-      this.#client.MoveLeader(request, new Metadata(), deadlineOf(call), settle),
-    );
+    const { leader_id } = await this.#admin.call("MoveLeader", request, call);
     return Number(leader_id);
   }
 
@@ -106,9 +80,7 @@ export class AdminEndpoint implements AdminNode {
    * @throws RequestError `NO_LEADER` if the node is not the leader.
    */
   async explainHealing(call: EndpointCall): Promise<readonly string[]> {
-    const { decisions } = await this.#ask<{ decisions: string[] }>((settle) =>
-      this.#client.ExplainHealing({}, new Metadata(), deadlineOf(call), settle),
-    );
+    const { decisions } = await this.#admin.call("ExplainHealing", {}, call);
     return decisions;
   }
 
@@ -118,9 +90,7 @@ export class AdminEndpoint implements AdminNode {
    * @throws RequestError; `retryable` is false if the node is not a Holdfast node.
    */
   async describe(call: EndpointCall): Promise<NodeDescription> {
-    const wire = await this.#ask<WireNodeDescription>((settle) =>
-      this.#client.DescribeNode({}, new Metadata(), deadlineOf(call), settle),
-    );
+    const wire = await this.#admin.call("DescribeNode", {}, call);
     return {
       version: wire.version,
       commit: wire.commit,
@@ -153,9 +123,7 @@ export class AdminEndpoint implements AdminNode {
    * @throws RequestError
    */
   async load(call: EndpointCall): Promise<NodeLoad> {
-    const reply = await this.#ask<DescribeLoadReply__Output>((settle) =>
-      this.#client.DescribeLoad({}, new Metadata(), deadlineOf(call), settle),
-    );
+    const reply = await this.#admin.call("DescribeLoad", {}, call);
     return {
       name: reply.name,
       role: reply.role,
@@ -185,19 +153,11 @@ export class AdminEndpoint implements AdminNode {
     const { prefix = "", depth = 0, limit = 0, signal } = options;
     const request = { prefix: toBytes(prefix), depth, limit };
     if (signal?.aborted) throw abortedError("not-applied", signal.reason);
-    let stopListening = (): void => undefined;
     try {
-      const reply = await this.#ask<MeasurePrefixesReply__Output>((settle) => {
-        const deadline = deadlineOf(options);
-        const call = this.#client.MeasurePrefixes(request, new Metadata(), deadline, settle);
-        stopListening = onAbort(signal, () => endLater(() => call.cancel()));
-      });
-      return prefixSizesOf(reply);
+      return prefixSizesOf(await this.#admin.call("MeasurePrefixes", request, options, { signal }));
     } catch (error) {
       if (signal?.aborted) throw abortedError("not-applied", signal.reason);
       throw isUnimplemented(error) ? cannotMeasure(this.address, error) : error;
-    } finally {
-      stopListening();
     }
   }
 
@@ -212,9 +172,7 @@ export class AdminEndpoint implements AdminNode {
     force = false,
     ...call
   }: EndpointCall & { readonly force?: boolean }): Promise<void> {
-    await this.#ask((settle) =>
-      this.#client.StopNode({ force }, new Metadata(), deadlineOf(call), settle),
-    );
+    await this.#admin.call("StopNode", { force }, call);
   }
 
   /**
@@ -223,29 +181,16 @@ export class AdminEndpoint implements AdminNode {
    * @throws RequestError
    */
   async clusterFile(call: EndpointCall): Promise<string> {
-    const { text } = await this.#ask<{ readonly text: string }>((settle) =>
-      this.#client.GetClusterFile({}, new Metadata(), deadlineOf(call), settle),
-    );
+    const { text } = await this.#admin.call("GetClusterFile", {}, call);
     return text;
   }
 
   close(): void {
-    endLater(() => this.#client.close());
+    this.#admin.close();
   }
 
   [Symbol.dispose](): void {
     this.close();
-  }
-
-  #ask<Reply>(
-    start: (settle: (error: ServiceError | null, reply?: Reply) => void) => unknown,
-  ): Promise<Reply> {
-    return new Promise((resolve, reject) => {
-      start((error, reply) => {
-        if (error === null && reply !== undefined) resolve(reply);
-        else reject(adminErrorOf(this.address, error, this.#user));
-      });
-    });
   }
 }
 
@@ -306,30 +251,6 @@ function cannotMeasure(address: string, cause: unknown): RequestError {
   });
 }
 
-interface WireNodeDescription extends WireNodeProblems {
-  readonly version: string;
-  readonly commit: string;
-  readonly degradation_level: number;
-  readonly boot_id: string;
-  readonly standby_lag_seconds: number;
-  readonly memory_used_bytes: string;
-  readonly memory_budget_bytes: string;
-  readonly limits: NonNullable<NodeDescription["limits"]>;
-  readonly clock_offset_seconds: number;
-  readonly degraded_nodes: NonNullable<NodeDescription["degradedNodes"]>;
-  readonly snapshot_transfers: readonly {
-    readonly keyspace: string;
-    readonly sender: string;
-    readonly receiver: string;
-    readonly bytes: string;
-    readonly total_bytes: string;
-    readonly bytes_per_second: string;
-    readonly missing_bytes: string;
-  }[];
-  readonly has_keyspaces: boolean;
-  readonly keyspace: string;
-}
-
 function memberOf(wire: WireAdminMemberRead): ClusterMember {
   return {
     id: Number(wire.id),
@@ -381,15 +302,11 @@ const OUTCOMES: ReadonlySet<string> = new Set(["not-applied", "applied", "unknow
  * Rejections carry a code and an outcome. An error without them means that the connection broke, or
  * that the node has no Admin service.
  */
-export function adminErrorOf(
-  address: string,
-  error: ServiceError | null,
-  user?: string,
-): RequestError {
-  const header = (name: string): string => error?.metadata?.get(name)[0]?.toString() ?? "";
+export function adminErrorOf(address: string, error: ServiceError, user?: string): RequestError {
+  const header = (name: string): string => error.metadata?.get(name)[0]?.toString() ?? "";
   const code = header("holdfast-code");
   const outcome = header("holdfast-outcome");
-  if (error !== null && code !== "" && OUTCOMES.has(outcome)) {
+  if (code !== "" && OUTCOMES.has(outcome)) {
     return new RequestError({
       code: code as ErrorCode,
       message: error.details,
@@ -398,28 +315,15 @@ export function adminErrorOf(
       cause: error,
     });
   }
-  const rejection = accessError(error?.details ?? "", { user, cause: error });
+  const rejection = accessError(error.details, { user, cause: error });
   if (rejection !== undefined) return rejection;
-  const hasNoAdminService = error?.code === UNIMPLEMENTED;
-  const isNotApplied = error !== null && (hasNoAdminService || wasNeverSent(error));
-  const reason = error === null ? "the node sent an empty response" : failureReason(error, address);
+  const hasNoAdminService = error.code === UNIMPLEMENTED;
+  const isNotApplied = hasNoAdminService || wasNeverSent(error);
   return new RequestError({
-    code: error?.code === DEADLINE_EXCEEDED ? "TIMEOUT" : "UNAVAILABLE",
-    message: `${address}: ${reason}`,
+    code: error.code === DEADLINE_EXCEEDED ? "TIMEOUT" : "UNAVAILABLE",
+    message: `${address}: ${failureReason(error, address)}`,
     outcome: isNotApplied ? "not-applied" : "unknown",
     retryable: !hasNoAdminService,
-    cause: error ?? undefined,
+    cause: error,
   });
-}
-
-/** gRPC deadlines use the wall clock. */
-function deadlineOf({ timeoutMs }: EndpointCall): { readonly deadline: number } {
-  return { deadline: Date.now() + timeoutMs };
-}
-
-let adminProtocol: AdminProtocol | undefined;
-
-function loadAdminProtocol(): AdminProtocol {
-  adminProtocol ??= loadPackageDefinition(CLIENT_DEFINITION) as unknown as AdminProtocol;
-  return adminProtocol;
 }

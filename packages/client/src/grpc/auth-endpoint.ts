@@ -1,9 +1,10 @@
-import { Metadata, type ServiceError } from "@grpc/grpc-js";
-import { endLater } from "@holdfast/protocol";
+import { Metadata } from "@grpc/grpc-js";
+import type { EtcdProtocol } from "@holdfast/protocol";
 import { type KeySelector, toKeyRange } from "../core/keys/key-selector.ts";
+import { loadProtocol } from "./client-protocol.ts";
 import { type EndpointCall, requestErrorOf } from "./etcd-endpoint.ts";
-import { loadEtcdProtocol } from "./etcd-protocol.ts";
 import { NodeAccess } from "./node-access.ts";
+import { UnaryCalls } from "./unary-calls.ts";
 
 export type PermissionType = "read" | "write" | "readwrite";
 
@@ -15,44 +16,7 @@ export interface RolePermission {
   readonly rangeEnd: Uint8Array;
 }
 
-/** The fields of all requests for users and roles. */
-interface Request {
-  readonly name?: string;
-  readonly user?: string;
-  readonly role?: string;
-  readonly password?: string;
-  readonly options?: { readonly no_password: boolean };
-  readonly perm?: WirePermission;
-  readonly key?: Uint8Array;
-  readonly range_end?: Uint8Array;
-}
-
-interface WirePermission {
-  readonly permType: "READ" | "WRITE" | "READWRITE";
-  readonly key: Uint8Array;
-  readonly range_end: Uint8Array;
-}
-
-interface Response {
-  readonly enabled: boolean;
-  readonly authRevision: string;
-  readonly users: readonly string[];
-  readonly roles: readonly string[];
-  readonly perm: readonly WirePermission[];
-}
-
-type Method = (
-  request: Request,
-  metadata: Metadata,
-  options: { readonly deadline: number },
-  settle: (error: ServiceError | null, response?: Response) => void,
-) => void;
-
-/** A generated client. All of its methods have the same form. */
-interface Client {
-  readonly [method: string]: Method;
-  close(): void;
-}
+type AuthClient = InstanceType<EtcdProtocol["etcdserverpb"]["Auth"]>;
 
 /**
  * Manages users and roles through one node. Calls reject with a RequestError that has the node's
@@ -60,19 +24,18 @@ interface Client {
  */
 export class AuthEndpoint {
   readonly address: string;
-  readonly #user: string | undefined;
-  readonly #client: Client;
+  readonly #auth: UnaryCalls<AuthClient>;
 
   constructor(address: string, access: NodeAccess = new NodeAccess()) {
-    this.#user = access.logIn.user;
+    const { user } = access.logIn;
     this.address = address;
-    const { Auth } = loadEtcdProtocol().etcdserverpb;
-    this.#client = new Auth(...access.to(address)) as unknown as Client;
+    const client = new (loadProtocol().etcdserverpb.Auth)(...access.to(address));
+    this.#auth = new UnaryCalls(client, (error) => requestErrorOf(address, error, user));
   }
 
   /** Turns authentication on. The `root` user must have the `root` role. */
   async enable(call: EndpointCall): Promise<void> {
-    await this.#ask("AuthEnable", {}, call);
+    await this.#auth.call("AuthEnable", {}, call);
   }
 
   /**
@@ -102,61 +65,61 @@ export class AuthEndpoint {
   ): Promise<void> {
     const metadata = new Metadata();
     if (call.allowAnonymous) metadata.set("holdfast-allow-anonymous", "true");
-    await this.#ask("AuthDisable", {}, call, metadata);
+    await this.#auth.call("AuthDisable", {}, call, { metadata });
   }
 
   async status(
     call: EndpointCall,
   ): Promise<{ readonly enabled: boolean; readonly authRevision: number }> {
-    const { enabled, authRevision } = await this.#ask("AuthStatus", {}, call);
+    const { enabled, authRevision } = await this.#auth.call("AuthStatus", {}, call);
     return { enabled, authRevision: Number(authRevision) };
   }
 
   /** Without a password, the user can only use a certificate. */
   async addUser(name: string, password: string | undefined, call: EndpointCall): Promise<void> {
     const secret = password === undefined ? { options: { no_password: true } } : { password };
-    await this.#ask("UserAdd", { name, ...secret }, call);
+    await this.#auth.call("UserAdd", { name, ...secret }, call);
   }
 
   async deleteUser(name: string, call: EndpointCall): Promise<void> {
-    await this.#ask("UserDelete", { name }, call);
+    await this.#auth.call("UserDelete", { name }, call);
   }
 
   /** Also revokes the user's tokens. */
   async changePassword(name: string, password: string, call: EndpointCall): Promise<void> {
-    await this.#ask("UserChangePassword", { name, password }, call);
+    await this.#auth.call("UserChangePassword", { name, password }, call);
   }
 
   async users(call: EndpointCall): Promise<readonly string[]> {
-    return (await this.#ask("UserList", {}, call)).users;
+    return (await this.#auth.call("UserList", {}, call)).users;
   }
 
   async rolesOf(user: string, call: EndpointCall): Promise<readonly string[]> {
-    return (await this.#ask("UserGet", { name: user }, call)).roles;
+    return (await this.#auth.call("UserGet", { name: user }, call)).roles;
   }
 
   async grantRole(user: string, role: string, call: EndpointCall): Promise<void> {
-    await this.#ask("UserGrantRole", { user, role }, call);
+    await this.#auth.call("UserGrantRole", { user, role }, call);
   }
 
   async revokeRole(user: string, role: string, call: EndpointCall): Promise<void> {
-    await this.#ask("UserRevokeRole", { name: user, role }, call);
+    await this.#auth.call("UserRevokeRole", { name: user, role }, call);
   }
 
   async addRole(name: string, call: EndpointCall): Promise<void> {
-    await this.#ask("RoleAdd", { name }, call);
+    await this.#auth.call("RoleAdd", { name }, call);
   }
 
   async deleteRole(role: string, call: EndpointCall): Promise<void> {
-    await this.#ask("RoleDelete", { role }, call);
+    await this.#auth.call("RoleDelete", { role }, call);
   }
 
   async roles(call: EndpointCall): Promise<readonly string[]> {
-    return (await this.#ask("RoleList", {}, call)).roles;
+    return (await this.#auth.call("RoleList", {}, call)).roles;
   }
 
   async permissionsOf(role: string, call: EndpointCall): Promise<readonly RolePermission[]> {
-    const { perm } = await this.#ask("RoleGet", { role }, call);
+    const { perm } = await this.#auth.call("RoleGet", { role }, call);
     return perm.map(({ permType, key, range_end: rangeEnd }) => {
       const type = permType.toLowerCase() as PermissionType;
       return { type, key, rangeEnd };
@@ -170,8 +133,8 @@ export class AuthEndpoint {
     call: EndpointCall,
   ): Promise<void> {
     const { key, rangeEnd: range_end } = toKeyRange(keys);
-    const permType = type.toUpperCase() as WirePermission["permType"];
-    await this.#ask(
+    const permType = type.toUpperCase() as Uppercase<PermissionType>;
+    await this.#auth.call(
       "RoleGrantPermission",
       { name: role, perm: { permType, key, range_end } },
       call,
@@ -180,33 +143,14 @@ export class AuthEndpoint {
 
   async revokePermission(role: string, keys: KeySelector, call: EndpointCall): Promise<void> {
     const { key, rangeEnd: range_end } = toKeyRange(keys);
-    await this.#ask("RoleRevokePermission", { role, key, range_end }, call);
+    await this.#auth.call("RoleRevokePermission", { role, key, range_end }, call);
   }
 
   close(): void {
-    endLater(() => this.#client.close());
+    this.#auth.close();
   }
 
   [Symbol.dispose](): void {
     this.close();
-  }
-
-  #ask(
-    method: string,
-    request: Request,
-    { timeoutMs }: EndpointCall,
-    metadata: Metadata = new Metadata(),
-  ): Promise<Response> {
-    return new Promise((resolve, reject) => {
-      this.#client[method]?.(
-        request,
-        metadata,
-        { deadline: Date.now() + timeoutMs },
-        (error, response) => {
-          if (error === null && response !== undefined) resolve(response);
-          else reject(requestErrorOf(this.address, error ?? undefined, this.#user));
-        },
-      );
-    });
   }
 }

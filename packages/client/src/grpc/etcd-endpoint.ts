@@ -16,11 +16,12 @@ import {
 } from "../core/keys/key-selector.ts";
 import type { RangeResponse } from "../core/keys/operation-response.ts";
 import { RequestError } from "../core/request-error.ts";
-import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
+import { decodeKeyValue, loadProtocol } from "./client-protocol.ts";
 import { failureCode, failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError } from "./login.ts";
 import { NodeAccess } from "./node-access.ts";
+import { type ReplyOf, type RequestOf, UnaryCalls } from "./unary-calls.ts";
 
 /** Options for a call to one node. */
 export interface EndpointCall {
@@ -77,18 +78,22 @@ type MaintenanceClient = InstanceType<EtcdProtocol["etcdserverpb"]["Maintenance"
  */
 export class EtcdEndpoint {
   readonly address: string;
-  readonly #user: string | undefined;
-  readonly #kv: KvClient;
-  readonly #maintenance: MaintenanceClient;
-  readonly #lease: LeaseClient;
+  readonly #errorOf: (error: ServiceError) => RequestError;
+  readonly #kv: UnaryCalls<KvClient>;
+  readonly #maintenance: UnaryCalls<MaintenanceClient>;
+  readonly #lease: UnaryCalls<LeaseClient>;
 
   constructor(address: string, access: NodeAccess = new NodeAccess()) {
-    this.#user = access.logIn.user;
-    const { etcdserverpb } = loadEtcdProtocol();
+    const { user } = access.logIn;
+    this.#errorOf = (error) => requestErrorOf(address, error, user);
+    const { etcdserverpb } = loadProtocol();
     this.address = address;
-    this.#kv = new etcdserverpb.KV(...access.to(address));
-    this.#lease = new etcdserverpb.Lease(...access.to(address));
-    this.#maintenance = new etcdserverpb.Maintenance(...access.to(address));
+    this.#kv = new UnaryCalls(new etcdserverpb.KV(...access.to(address)), this.#errorOf);
+    this.#lease = new UnaryCalls(new etcdserverpb.Lease(...access.to(address)), this.#errorOf);
+    this.#maintenance = new UnaryCalls(
+      new etcdserverpb.Maintenance(...access.to(address)),
+      this.#errorOf,
+    );
   }
 
   /** @throws RequestError with the node's rejection; its code is gRPC's, such as `UNAVAILABLE`. */
@@ -99,9 +104,7 @@ export class EtcdEndpoint {
   ): Promise<{ readonly revision: number }> {
     checkFields("the put options", { priority: call.priority }, CALL_FIELDS);
     const request = { key: toKey(key), value: toBytes(value) };
-    const response = await this.#ask<{ header: { revision: string } | null }>((settle) =>
-      this.#kv.Put(request, metadataOf(call), { deadline: deadlineOf(call) }, settle),
-    );
+    const response = await this.#kv.call("Put", request, call, { metadata: metadataOf(call) });
     return { revision: Number(response.header?.revision ?? 0) };
   }
 
@@ -124,9 +127,7 @@ export class EtcdEndpoint {
     call: EndpointRead,
   ): Promise<{ readonly revision: number; readonly entry: Entry | undefined }> {
     const request = { key: toKey(key), serializable: call.serializable ?? false };
-    const response = await this.#ask<WireRange>((settle) =>
-      this.#kv.Range(request, new Metadata(), { deadline: deadlineOf(call) }, settle),
-    );
+    const response = await this.#kv.call("Range", request, call);
     const [kv] = response.kvs;
     const entry = kv === undefined ? undefined : new Entry(decodeKeyValue(kv));
     return { revision: Number(response.header?.revision ?? 0), entry };
@@ -144,9 +145,7 @@ export class EtcdEndpoint {
   ): Promise<RangeResponse> {
     const { key, rangeEnd } = toKeyRange(keys);
     const request = { key, range_end: rangeEnd, limit, revision };
-    const response = await this.#ask<WireRange>((settle) =>
-      this.#kv.Range(request, new Metadata(), { deadline: deadlineOf(call) }, settle),
-    );
+    const response = await this.#kv.call("Range", request, call);
     return {
       kind: "range",
       revision: Number(response.header?.revision ?? 0),
@@ -168,9 +167,7 @@ export class EtcdEndpoint {
     call: EndpointCall & { readonly physical?: boolean },
   ): Promise<{ readonly revision: number }> {
     const request = { revision, physical: call.physical ?? false };
-    const response = await this.#ask<{ header: { revision: string } | null }>((settle) =>
-      this.#kv.Compact(request, new Metadata(), { deadline: deadlineOf(call) }, settle),
-    );
+    const response = await this.#kv.call("Compact", request, call);
     return { revision: Number(response.header?.revision ?? 0) };
   }
 
@@ -184,9 +181,7 @@ export class EtcdEndpoint {
     call: EndpointCall & { readonly keys?: boolean },
   ): Promise<EndpointLease | undefined> {
     const request = { ID: id.toString(), keys: call.keys ?? false };
-    const { TTL, grantedTTL, keys } = await this.#ask<WireTtl>((settle) =>
-      this.#lease.LeaseTimeToLive(request, new Metadata(), { deadline: deadlineOf(call) }, settle),
-    );
+    const { TTL, grantedTTL, keys } = await this.#lease.call("LeaseTimeToLive", request, call);
     if (Number(TTL) < 0) return undefined;
     return { remainingSeconds: Number(TTL), grantedSeconds: Number(grantedTTL), keys };
   }
@@ -197,9 +192,7 @@ export class EtcdEndpoint {
    * @throws RequestError
    */
   async leases(call: EndpointCall): Promise<readonly bigint[]> {
-    const { leases } = await this.#ask<{ leases: { ID: string }[] }>((settle) =>
-      this.#lease.LeaseLeases({}, new Metadata(), { deadline: deadlineOf(call) }, settle),
-    );
+    const { leases } = await this.#lease.call("LeaseLeases", {}, call);
     return leases.map(({ ID }) => BigInt(ID));
   }
 
@@ -209,14 +202,7 @@ export class EtcdEndpoint {
    * @throws RequestError with the node's rejection.
    */
   async hashKv(revision: number, call: EndpointCall): Promise<EndpointHash> {
-    const response = await this.#ask<WireHashKv>((settle) =>
-      this.#maintenance.HashKV(
-        { revision },
-        new Metadata(),
-        { deadline: deadlineOf(call) },
-        settle,
-      ),
-    );
+    const response = await this.#maintenance.call("HashKV", { revision }, call);
     return {
       hash: response.hash,
       revision: Number(response.hash_revision),
@@ -236,7 +222,7 @@ export class EtcdEndpoint {
   ): AsyncGenerator<SnapshotPart> {
     const metadata = new Metadata();
     if (!serializable) metadata.set("hasleader", "true");
-    const call = this.#maintenance.Snapshot({}, metadata);
+    const call = this.#maintenance.client.Snapshot({}, metadata);
     const cancel = (): void => endLater(() => call.cancel());
     const stopListening = onAbort(signal, cancel);
     try {
@@ -244,7 +230,7 @@ export class EtcdEndpoint {
         yield { bytes: message.blob, remainingBytes: Number(message.remaining_bytes) };
       }
     } catch (error) {
-      throw requestErrorOf(this.address, error as ServiceError, this.#user);
+      throw this.#errorOf(error as ServiceError);
     } finally {
       stopListening();
       cancel();
@@ -271,12 +257,10 @@ export class EtcdEndpoint {
   }
 
   async #alarm(
-    request: Parameters<MaintenanceClient["Alarm"]>[0],
+    request: RequestOf<MaintenanceClient["Alarm"]>,
     call: EndpointCall,
   ): Promise<readonly EndpointAlarm[]> {
-    const { alarms } = await this.#ask<{ alarms: WireAlarm[] }>((settle) =>
-      this.#maintenance.Alarm(request, new Metadata(), { deadline: deadlineOf(call) }, settle),
-    );
+    const { alarms } = await this.#maintenance.call("Alarm", request, call);
     return alarms.flatMap(({ memberID, alarm }) =>
       alarm === "NONE" ? [] : [{ member: BigInt(memberID), kind: alarm }],
     );
@@ -285,42 +269,30 @@ export class EtcdEndpoint {
   /** Returns the node's status, or `down` with the reason. */
   async status(call: EndpointCall): Promise<EndpointStatus> {
     const endpoint = this.address;
-    const answer = await unary<WireStatus>((settle) =>
-      this.#maintenance.Status({}, new Metadata(), { deadline: deadlineOf(call) }, settle),
-    );
-    if ("response" in answer) return statusOf(endpoint, answer.response);
-    const code = answer.error && failureCode(answer.error);
-    return {
-      kind: "down",
-      endpoint,
-      ...(code && { code }),
-      reason: reasonOf(answer.error, this.address),
-    };
+    try {
+      return statusOf(endpoint, await this.#maintenance.call("Status", {}, call));
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      const cause = error.cause as ServiceError;
+      const code = failureCode(cause);
+      return {
+        kind: "down",
+        endpoint,
+        ...(code && { code }),
+        reason: failureReason(cause, endpoint),
+      };
+    }
   }
 
   close(): void {
-    endLater(() => {
-      this.#kv.close();
-      this.#lease.close();
-      this.#maintenance.close();
-    });
+    this.#kv.close();
+    this.#lease.close();
+    this.#maintenance.close();
   }
 
   [Symbol.dispose](): void {
     this.close();
   }
-
-  async #ask<Response>(start: (settle: Settle<Response>) => unknown): Promise<Response> {
-    const answer = await unary(start);
-    if ("response" in answer) return answer.response;
-    throw requestErrorOf(this.address, answer.error, this.#user);
-  }
-}
-
-interface WireTtl {
-  readonly TTL: string;
-  readonly grantedTTL: string;
-  readonly keys: readonly Uint8Array[];
 }
 
 interface WireSnapshot {
@@ -328,37 +300,7 @@ interface WireSnapshot {
   readonly remaining_bytes: string;
 }
 
-interface WireAlarm {
-  readonly memberID: string;
-  readonly alarm: EndpointAlarm["kind"] | "NONE";
-}
-
-interface WireHashKv {
-  readonly hash: number;
-  readonly compact_revision: string;
-  readonly hash_revision: string;
-}
-
-interface WireRange {
-  readonly header: { readonly revision: string } | null;
-  readonly kvs: readonly WireKeyValue[];
-  readonly more: boolean;
-  readonly count: string;
-}
-
-interface WireStatus {
-  readonly header: { cluster_id: string; member_id: string; revision: string } | null;
-  readonly version: string;
-  readonly dbSize: string;
-  readonly leader: string;
-  readonly raftIndex: string;
-  readonly raftTerm: string;
-  readonly raftAppliedIndex: string;
-  readonly errors: string[];
-  readonly isLearner: boolean;
-}
-
-function statusOf(endpoint: string, wire: WireStatus): EndpointStatus {
+function statusOf(endpoint: string, wire: ReplyOf<MaintenanceClient["Status"]>): EndpointStatus {
   const memberId = Number(wire.header?.member_id ?? 0);
   const leaderId = Number(wire.leader);
   return {
@@ -380,25 +322,6 @@ function statusOf(endpoint: string, wire: WireStatus): EndpointStatus {
   };
 }
 
-type Settle<Response> = (error: ServiceError | null, response?: Response) => void;
-
-/** The result of a call. `error` is `undefined` if the node sent an empty reply. */
-type Answer<Response> =
-  { readonly response: Response } | { readonly error: ServiceError | undefined };
-
-function unary<Response>(start: (settle: Settle<Response>) => unknown): Promise<Answer<Response>> {
-  return new Promise((resolve) => {
-    start((error, response) => {
-      if (response !== undefined && error === null) resolve({ response });
-      else resolve({ error: error ?? undefined });
-    });
-  });
-}
-
-function reasonOf(error: ServiceError | undefined, address: string): string {
-  return error === undefined ? "the node sent an empty response" : failureReason(error, address);
-}
-
 /** gRPC status codes which prove that the node did not apply the request. */
 const REJECTIONS: ReadonlyMap<number, ErrorCode> = new Map([
   [3, "INVALID_ARGUMENT"],
@@ -410,22 +333,17 @@ const REJECTIONS: ReadonlyMap<number, ErrorCode> = new Map([
 ]);
 const DEADLINE_EXCEEDED = 4;
 
-export function requestErrorOf(
-  address: string,
-  error: ServiceError | undefined,
-  user?: string,
-): RequestError {
+export function requestErrorOf(address: string, error: ServiceError, user?: string): RequestError {
   const accessRejection =
-    keyspaceError(error) ?? accessError(error?.details ?? "", { user, cause: error });
+    keyspaceError(error) ?? accessError(error.details, { user, cause: error });
   if (accessRejection !== undefined) return accessRejection;
-  const status = error?.code ?? 2;
-  const rejection = REJECTIONS.get(status);
-  const reason = reasonOf(error, address);
+  const rejection = REJECTIONS.get(error.code);
+  const reason = failureReason(error, address);
   // The node's messages stay unchanged; connection errors name the address.
-  const isOfNode = reason === error?.details;
+  const isOfNode = reason === error.details;
   const outcome: Outcome = rejection === undefined ? "unknown" : "not-applied";
   return new RequestError({
-    code: rejection ?? (status === DEADLINE_EXCEEDED ? "TIMEOUT" : "UNAVAILABLE"),
+    code: rejection ?? (error.code === DEADLINE_EXCEEDED ? "TIMEOUT" : "UNAVAILABLE"),
     message: isOfNode ? reason : `${address}: ${reason}`,
     outcome,
     retryable: rejection === undefined || rejection === "RESOURCE_EXHAUSTED",
@@ -437,9 +355,4 @@ function metadataOf({ priority = "normal" }: EndpointCall): Metadata {
   const metadata = new Metadata();
   metadata.set("holdfast-priority", priority);
   return metadata;
-}
-
-/** gRPC deadlines use the wall clock. */
-function deadlineOf({ timeoutMs }: EndpointCall): number {
-  return Date.now() + timeoutMs;
 }

@@ -1,15 +1,12 @@
-import { loadPackageDefinition, type ServiceError } from "@grpc/grpc-js";
-import {
-  CLIENT_DEFINITION,
-  endLater,
-  type KeyspacesClient,
-  type KeyspacesProtocol,
-  type WireKeyspaceList,
-  type WireKeyspaceRead,
-  type WireKeyspaceSettings,
-  type WireRecoveryPlan,
+import type {
+  KeyspacesClient,
+  WireKeyspaceList,
+  WireKeyspaceRead,
+  WireKeyspaceSettings,
+  WireRecoveryPlan,
 } from "@holdfast/protocol";
 import { SystemClock } from "@holdfast/protocol/runtime";
+import { onAbort } from "../core/abort-signals.ts";
 import { combinedError, retryTransient } from "../core/cluster/cluster-admin.ts";
 import {
   checkKeyspaceName,
@@ -22,8 +19,10 @@ import { BOOLEAN, COUNT, checkFields, type Fields, rule, TEXT } from "../core/fi
 import { hasCode, invalidArgument, RequestError } from "../core/request-error.ts";
 import { TIMEOUT } from "../core/session/call.ts";
 import { adminErrorOf } from "./admin-endpoint.ts";
+import { loadProtocol } from "./client-protocol.ts";
 import type { NodeAccess } from "./node-access.ts";
 import { type RestoredKeyspace, sendSnapshot } from "./send-snapshot.ts";
+import { type ReplyOf, type RequestOf, UnaryCalls } from "./unary-calls.ts";
 
 /** The nodes that {@link GrpcKeyspaces} may ask. */
 export interface KeyspaceNodes {
@@ -58,12 +57,6 @@ export interface RestoreOptions extends KeyspaceSettings {
   readonly history: string;
   readonly replace?: boolean | undefined;
 }
-
-type Request<Reply> = (
-  client: KeyspacesClient,
-  options: { readonly deadline: number },
-  settle: (error: ServiceError | null, reply?: Reply) => void,
-) => void;
 
 interface NodeList extends WireKeyspaceList {
   readonly address: string;
@@ -110,8 +103,9 @@ export class GrpcKeyspaces implements Keyspaces {
     const request = { name, replicas: options.replicas ?? 3, settings: wireSettings(options) };
     return descriptionOf(
       await this.#send(
+        "CreateKeyspace",
+        request,
         options,
-        (node, ...call) => node.CreateKeyspace(request, ...call),
         options.timeoutMs === undefined ? CREATE_MS : 0,
       ),
     );
@@ -143,18 +137,17 @@ export class GrpcKeyspaces implements Keyspaces {
       return content;
     };
     const best = await retryTransient(clock, this.#timeoutMs, (leftMs) => this.#bestList(leftMs()));
+    const { user } = this.#access.logIn;
     let rejection: unknown;
     for (const address of new Set([best.address, ...this.#nodes.addresses()])) {
-      const client = this.#clientOf(address);
+      using node = this.#connect(address);
       try {
-        return await sendSnapshot(client, { address, user: this.#access.logIn.user }, start, read);
+        return await sendSnapshot(node.client, { address, user }, start, read);
       } catch (error) {
         rejection ??= error;
         // The node keeps the first replica. So one that is drained or full rejects, and another may
         // accept.
         if (hasSent || !hasCode(rejection, "INVALID_KEYSPACE")) throw error;
-      } finally {
-        endLater(() => client.close());
       }
     }
     throw rejection;
@@ -184,9 +177,7 @@ export class GrpcKeyspaces implements Keyspaces {
   async describe(name: string, options: KeyspaceCall = {}): Promise<KeyspaceDescription> {
     checkKeyspaceName(name);
     checkFields("the describe options", options, CALL_FIELDS);
-    return descriptionOf(
-      await this.#send(options, (node, ...call) => node.DescribeKeyspace({ name }, ...call)),
-    );
+    return descriptionOf(await this.#send("DescribeKeyspace", { name }, options));
   }
 
   async update(
@@ -196,15 +187,13 @@ export class GrpcKeyspaces implements Keyspaces {
     checkKeyspaceName(name);
     checkFields("the update settings", settings, UPDATE_FIELDS);
     const request = { name, settings: wireSettings(settings) };
-    return descriptionOf(
-      await this.#send(settings, (node, ...call) => node.UpdateKeyspace(request, ...call)),
-    );
+    return descriptionOf(await this.#send("UpdateKeyspace", request, settings));
   }
 
   async drop(name: string, options: KeyspaceCall = {}): Promise<void> {
     checkKeyspaceName(name);
     checkFields("the drop options", options, CALL_FIELDS);
-    await this.#send(options, (node, ...call) => node.DropKeyspace({ name }, ...call));
+    await this.#send("DropKeyspace", { name }, options);
   }
 
   /**
@@ -214,34 +203,36 @@ export class GrpcKeyspaces implements Keyspaces {
    */
   async forget(name: string): Promise<void> {
     checkKeyspaceName(name);
-    await this.#send({}, (node, ...call) => node.ForgetKeyspace({ name }, ...call));
+    await this.#send("ForgetKeyspace", { name }, {});
   }
 
   async drain(name: string, options: Parameters<Keyspaces["drain"]>[1] = {}): Promise<void> {
     if (!TEXT.accepts(name)) throw invalidArgument('drain requires a node name, such as "n1"');
     checkFields("the drain options", options, { undo: BOOLEAN, ...CALL_FIELDS });
     const { undo = false } = options;
-    await this.#send(options, (node, ...call) => node.DrainNode({ name, undo }, ...call));
+    await this.#send("DrainNode", { name, undo }, options);
   }
 
   /** See `Recover` in keyspaces.proto. Without `planId`, it only returns the plan. */
   recover(lost: readonly string[], planId = ""): Promise<WireRecoveryPlan> {
     const request = { lost: [...lost], plan_id: planId };
-    return this.#send({}, (node, ...call) => node.Recover(request, ...call), RECOVERY_MS);
+    return this.#send("Recover", request, {}, RECOVERY_MS);
   }
 
   /**
    * Sends a request to a node that has just responded. At a dead node, its outcome would be
    * unknown.
    */
-  #send<Reply>(
+  #send<Name extends keyof KeyspacesClient>(
+    name: Name,
+    request: RequestOf<KeyspacesClient[Name]>,
     { timeoutMs = this.#timeoutMs }: KeyspaceCall,
-    request: Request<Reply>,
     responseMsMin = 0,
-  ): Promise<Reply> {
+  ): Promise<ReplyOf<KeyspacesClient[Name]>> {
     return retryTransient(clock, timeoutMs, async (leftMs) => {
       const { address } = await this.#bestList(leftMs());
-      return this.#ask(address, Math.max(leftMs(), responseMsMin), request);
+      using node = this.#connect(address);
+      return await node.call(name, request, { timeoutMs: Math.max(leftMs(), responseMsMin) });
     });
   }
 
@@ -250,22 +241,19 @@ export class GrpcKeyspaces implements Keyspaces {
    * sees the most leaders.
    */
   async #bestList(timeoutMs: number): Promise<NodeList> {
-    const cancels: (() => void)[] = [];
-    const cancelAll = (): void => {
-      for (const cancel of cancels.splice(0)) cancel();
-    };
+    const calls = new AbortController();
+    const cancelAll = (): void => calls.abort();
     const unconfirmed: NodeList[] = [];
     const asked = this.#nodes.addresses().map(async (address) => {
-      const list = await this.#ask<WireKeyspaceList>(address, timeoutMs, (node, ...options) => {
-        const call = node.ListKeyspaces({}, ...options);
-        cancels.push(() => endLater(() => call.cancel()));
-      });
+      using node = this.#connect(address);
+      const list = await node.call("ListKeyspaces", {}, { timeoutMs }, calls);
       const ids = [list.cluster_id, ...list.keyspaces.map(({ id }) => id)].map(Number);
       if (this.#nodes.accepts?.(address, ids) === false)
         throw unusable(`${address}: the node belongs to another cluster`);
       if (list.confirmed) return { ...list, address };
       unconfirmed.push({ ...list, address });
-      cancels.push(clock.timer(Math.min(CONFIRMATION_MS, timeoutMs / 4), cancelAll));
+      if (!calls.signal.aborted)
+        onAbort(calls.signal, clock.timer(Math.min(CONFIRMATION_MS, timeoutMs / 4), cancelAll));
       throw unusable(`${address}: the node has no quorum`);
     });
     try {
@@ -281,23 +269,11 @@ export class GrpcKeyspaces implements Keyspaces {
     }
   }
 
-  #clientOf(address: string): KeyspacesClient {
-    protocol ??= loadPackageDefinition(CLIENT_DEFINITION) as unknown as KeyspacesProtocol;
-    return new protocol.holdfast.v1.Keyspaces(...this.#access.to(address));
-  }
-
-  #ask<Reply>(address: string, timeoutMs: number, request: Request<Reply>): Promise<Reply> {
-    const client = this.#clientOf(address);
-    return new Promise<Reply>((resolve, reject) => {
-      request(client, { deadline: Date.now() + timeoutMs }, (error, reply) => {
-        if (error === null && reply !== undefined) resolve(reply);
-        else reject(adminErrorOf(address, error, this.#access.logIn.user));
-      });
-    }).finally(() => endLater(() => client.close()));
+  #connect(address: string): UnaryCalls<KeyspacesClient> {
+    const client = new (loadProtocol().holdfast.v1.Keyspaces)(...this.#access.to(address));
+    return new UnaryCalls(client, (error) => adminErrorOf(address, error, this.#access.logIn.user));
   }
 }
-
-let protocol: KeyspacesProtocol | undefined;
 
 function unusable(message: string): RequestError {
   return new RequestError({

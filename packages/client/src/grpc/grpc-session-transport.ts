@@ -1,49 +1,30 @@
-import {
-  type ChannelCredentials,
-  type ChannelOptions,
-  loadPackageDefinition,
-  type ServiceError,
-} from "@grpc/grpc-js";
-import { CLIENT_DEFINITION, endLater, type SessionClient } from "@holdfast/protocol";
+import type { ServiceError } from "@grpc/grpc-js";
+import { endLater, type SessionClient } from "@holdfast/protocol";
 import type {
   SessionFrame,
   SessionStream,
   SessionStreamHandlers,
   SessionTransport,
 } from "../core/session/session-transport.ts";
+import { loadProtocol } from "./client-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
 import type { Login } from "./login.ts";
 import type { NodeAccess } from "./node-access.ts";
 import { decodeReply, encodeFrame } from "./session-wire-codec.ts";
 
-interface SessionProtocol {
-  readonly holdfast: {
-    readonly v1: {
-      readonly Session: new (
-        address: string,
-        channelCredentials: ChannelCredentials,
-        options: ChannelOptions,
-      ) => SessionClient;
-    };
-  };
-}
-
 /** Session streams over gRPC, each with its own connection. */
 export class GrpcSessionTransport implements SessionTransport {
   readonly userName: string | undefined;
-  readonly #protocol: SessionProtocol;
-
   readonly #access: NodeAccess;
 
   constructor(access: NodeAccess) {
     this.#access = access;
     this.userName = access.logIn.user;
-    this.#protocol = loadPackageDefinition(CLIENT_DEFINITION) as unknown as SessionProtocol;
   }
 
   open(address: string, handlers: SessionStreamHandlers): SessionStream {
-    const client = new this.#protocol.holdfast.v1.Session(...this.#access.to(address));
+    const client = new (loadProtocol().holdfast.v1.Session)(...this.#access.to(address));
     return new GrpcSessionStream(client, { address, logIn: this.#access.logIn }, handlers);
   }
 }

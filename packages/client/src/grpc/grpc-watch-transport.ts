@@ -15,7 +15,7 @@ import type {
   WatchRequest,
   WatchTransport,
 } from "../core/watch/watch-transport.ts";
-import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
+import { decodeKeyValue, loadProtocol, type WireKeyValue } from "./client-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError, type Login } from "./login.ts";
@@ -79,7 +79,7 @@ export class GrpcWatchTransport implements WatchTransport {
   #client(address: string): WatchClient {
     let client = this.#clients.get(address);
     if (client === undefined) {
-      const { etcdserverpb } = loadEtcdProtocol();
+      const { etcdserverpb } = loadProtocol();
       client = new etcdserverpb.Watch(...this.#access.to(address));
       this.#clients.set(address, client);
     }

@@ -10,7 +10,7 @@ import {
 } from "@grpc/grpc-js";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { loadEtcdProtocol } from "./etcd-protocol.ts";
+import { loadProtocol } from "./client-protocol.ts";
 import { GrpcWatchTransport } from "./grpc-watch-transport.ts";
 import { Login } from "./login.ts";
 import { NodeAccess } from "./node-access.ts";
@@ -53,7 +53,7 @@ class AuthNode {
   call(logIn: Login, timeoutMs = 10_000): Promise<void> {
     const insecure = credentials.createInsecure();
     const interceptors = logIn.interceptors(this.address, insecure);
-    const client = new (loadEtcdProtocol().etcdserverpb.Auth)(this.address, insecure, {
+    const client = new (loadProtocol().etcdserverpb.Auth)(this.address, insecure, {
       interceptors,
     });
     onTestFinished(() => client.close());

@@ -17,7 +17,7 @@ import { permissionDenied } from "../core/permission-denied.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { TIMEOUT_MS_MAX } from "../core/session/call.ts";
 import { clientArguments, sending } from "./client-arguments.ts";
-import { loadEtcdProtocol } from "./etcd-protocol.ts";
+import { loadProtocol } from "./client-protocol.ts";
 import { KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 
 /** The client's credentials, for clusters with authentication. */
@@ -192,7 +192,7 @@ export class Login {
   }
 
   #authenticate(address: string, credentials: ChannelCredentials): Promise<Token> {
-    const client = new (loadEtcdProtocol().etcdserverpb.Auth)(
+    const client = new (loadProtocol().etcdserverpb.Auth)(
       ...clientArguments(address, credentials, sending(KEYSPACE_HEADER, this.#keyspace)),
     );
     const request = { name: this.#user ?? "", password: this.#password ?? "" };
