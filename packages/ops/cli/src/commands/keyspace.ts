@@ -1,12 +1,12 @@
 import { byteCount } from "@holdfast/base";
 import type { GrpcKeyspaces, KeyspaceDescription, KeyspaceSettings } from "@holdfast/client";
-import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { printable } from "../output/printable.ts";
+import { showResult } from "../output/show-result.ts";
 import { table } from "../output/table.ts";
 import { absentLines } from "../status/absent-keyspaces.ts";
 import { healthText, keyspaceLosses, keyspaceTable } from "../status/keyspace-status.ts";
-import { promptLine, type Terminal, write } from "../terminal.ts";
+import { promptLine, type Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
 
@@ -27,7 +27,7 @@ export async function keyspaceCreate(
   const settings = { ...settingsOf(options), timeoutMs, replicas: Number(options.replicas ?? 3) };
   const created = await (await keyspacesOf(terminal, options)).create(name, settings);
   const nodes = created.nodes.toSorted().join(", ");
-  return show(terminal, options, created, `created keyspace ${name} on ${nodes}\n`);
+  return showResult(terminal, options, created, `created keyspace ${name} on ${nodes}\n`);
 }
 
 export async function keyspaceList(terminal: Terminal, options: GlobalOptions): Promise<number> {
@@ -35,7 +35,7 @@ export async function keyspaceList(terminal: Terminal, options: GlobalOptions): 
   const { keyspaces, absent } = placement;
   const none = "only the default keyspace exists; run holdfast keyspace create NAME to add one\n";
   const text = keyspaces.length === 0 ? none : keyspaceTable(terminal, keyspaces);
-  return show(terminal, options, { keyspaces, absent }, text + absentLines(placement));
+  return showResult(terminal, options, { keyspaces, absent }, text + absentLines(placement));
 }
 
 export async function keyspaceDescribe(
@@ -44,7 +44,7 @@ export async function keyspaceDescribe(
   options: GlobalOptions,
 ): Promise<number> {
   const keyspace = await (await keyspacesOf(terminal, options)).describe(name);
-  return show(terminal, options, keyspace, details(terminal, keyspace));
+  return showResult(terminal, options, keyspace, details(terminal, keyspace));
 }
 
 export async function keyspaceUpdate(
@@ -58,7 +58,7 @@ export async function keyspaceUpdate(
       "specify at least one of --quota, --leader-zone, --rate-limit and --users",
     );
   const updated = await (await keyspacesOf(terminal, options)).update(name, settings);
-  return show(terminal, options, updated, `updated keyspace ${name}\n`);
+  return showResult(terminal, options, updated, `updated keyspace ${name}\n`);
 }
 
 export async function keyspaceDrop(
@@ -75,7 +75,7 @@ export async function keyspaceDrop(
       throw new UsageError("the name does not match: nothing was changed");
   }
   await keyspaces.drop(name);
-  return show(terminal, options, { dropped: name }, `dropped keyspace ${name}\n`);
+  return showResult(terminal, options, { dropped: name }, `dropped keyspace ${name}\n`);
 }
 
 export async function keyspaceForget(
@@ -84,7 +84,7 @@ export async function keyspaceForget(
   options: GlobalOptions,
 ): Promise<number> {
   await (await keyspacesOf(terminal, options)).forget(name);
-  return show(terminal, options, { forgotten: name }, `forgot keyspace ${name}\n`);
+  return showResult(terminal, options, { forgotten: name }, `forgot keyspace ${name}\n`);
 }
 
 /** @throws UsageError */
@@ -114,16 +114,6 @@ function quotaBytesOf(text: string): number {
 
 function keyspacesOf(terminal: Terminal, options: GlobalOptions): Promise<GrpcKeyspaces> {
   return keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
-}
-
-async function show(
-  terminal: Terminal,
-  { output }: GlobalOptions,
-  json: object,
-  text: string,
-): Promise<number> {
-  await write(terminal.out, output === "json" ? `${JSON.stringify(json)}\n` : text);
-  return EXIT.ok;
 }
 
 function details(terminal: Terminal, keyspace: KeyspaceDescription): string {

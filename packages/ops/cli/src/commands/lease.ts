@@ -3,6 +3,7 @@ import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { bytesJson } from "../output/etcd-json.ts";
 import { printable } from "../output/printable.ts";
+import { showResult } from "../output/show-result.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -33,12 +34,8 @@ export async function leaseGrant(
     lease.abandon();
     return lease.id;
   });
-  const text =
-    options.output === "json"
-      ? JSON.stringify({ ID: id.toString(), TTL: String(ttlSeconds) })
-      : `lease ${leaseHex(id)} granted for ${ttlSeconds} s`;
-  await write(terminal.out, `${text}\n`);
-  return EXIT.ok;
+  const text = `lease ${leaseHex(id)} granted for ${ttlSeconds} s\n`;
+  return showResult(terminal, options, { ID: id.toString(), TTL: String(ttlSeconds) }, text);
 }
 
 /** Ends a lease and deletes the attached keys. */
@@ -71,12 +68,8 @@ export async function leaseTtl(
 
 export async function leaseList(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const ids = await withNode(terminal, options, (node, timeoutMs) => node.leases({ timeoutMs }));
-  const text =
-    options.output === "json"
-      ? `${JSON.stringify({ leases: ids.map((id) => ({ ID: id.toString() })) })}\n`
-      : ids.map((id) => `${leaseHex(id)}\n`).join("");
-  await write(terminal.out, text);
-  return EXIT.ok;
+  const text = ids.map((id) => `${leaseHex(id)}\n`).join("");
+  return showResult(terminal, options, { leases: ids.map((id) => ({ ID: id.toString() })) }, text);
 }
 
 /** Renews a lease once, or until a stop signal. */
@@ -103,14 +96,11 @@ async function renew(
   terminal: Terminal,
   store: Holdfast,
   id: bigint,
-  { output }: GlobalOptions,
+  options: GlobalOptions,
 ): Promise<number> {
   const seconds = await store.renewLease(id);
-  const text =
-    output === "json"
-      ? JSON.stringify({ ID: id.toString(), TTL: String(seconds) })
-      : `lease ${leaseHex(id)} renewed for ${seconds} s`;
-  await write(terminal.out, `${text}\n`);
+  const text = `lease ${leaseHex(id)} renewed for ${seconds} s\n`;
+  await showResult(terminal, options, { ID: id.toString(), TTL: String(seconds) }, text);
   return seconds;
 }
 

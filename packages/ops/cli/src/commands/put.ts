@@ -1,11 +1,11 @@
 import { HoldfastError } from "@holdfast/base";
 import type { Comparison, Holdfast, PutResponse, TxnRequestOperation } from "@holdfast/client";
-import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { entryLines } from "../output/entries.ts";
 import { putJson } from "../output/etcd-json.ts";
 import { printable } from "../output/printable.ts";
-import { readAll, type Terminal, write } from "../terminal.ts";
+import { showResult } from "../output/show-result.ts";
+import { readAll, type Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 import { leaseId, TTL_SECONDS_MAX } from "./lease.ts";
@@ -51,12 +51,8 @@ export async function put(
   );
 
   const replaced = response.previous === undefined ? [] : [response.previous];
-  const text =
-    options.output === "json"
-      ? `${JSON.stringify(putJson(response))}\n`
-      : `OK, revision ${response.revision}\n${entryLines(replaced, { keysOnly: false })}`;
-  await write(terminal.out, text);
-  return EXIT.ok;
+  const text = `OK, revision ${response.revision}\n${entryLines(replaced, { keysOnly: false })}`;
+  return showResult(terminal, options, putJson(response), text);
 }
 
 async function readValue(

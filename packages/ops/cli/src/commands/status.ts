@@ -4,11 +4,12 @@ import { clusterVerdict, snapshotTransfers, type Verdict } from "@holdfast/healt
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
 import { statusJson } from "../output/etcd-json.ts";
+import { showResult } from "../output/show-result.ts";
 import { table } from "../output/table.ts";
 import { keyspaceSection } from "../status/keyspace-status.ts";
 import { queryCluster } from "../status/query-cluster.ts";
 import { STATUS_HEAD, sortedByName, statusRow } from "../status/status-row.ts";
-import { type Terminal, write } from "../terminal.ts";
+import type { Terminal } from "../terminal.ts";
 
 /**
  * Prints what the cluster can lose, then the status of each node, snapshot transfer and named
@@ -24,14 +25,11 @@ export async function status(terminal: Terminal, options: GlobalOptions): Promis
   const verdict = clusterVerdict(view);
   const rows = nodes.map((node) => statusRow(node, nodes, known));
 
-  await write(
-    terminal.out,
-    options.output === "json"
-      ? `${JSON.stringify(nodes.map(statusJson))}\n`
-      : formatted(terminal, verdict, rows) +
-          transferSection(terminal, nodes) +
-          keyspaceSection(terminal, view),
-  );
+  const text =
+    formatted(terminal, verdict, rows) +
+    transferSection(terminal, nodes) +
+    keyspaceSection(terminal, view);
+  await showResult(terminal, options, nodes.map(statusJson), text);
   return verdict.state === "bad" ? EXIT.unavailable : EXIT.ok;
 }
 

@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { countOf, equalBytes } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
-import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
 import {
   type ConditionalPut,
@@ -13,6 +12,7 @@ import {
   writeTransaction,
 } from "../import/write-changes.ts";
 import { type Confirmation, confirmPrefixes } from "../key-arguments.ts";
+import { showResult } from "../output/show-result.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -79,9 +79,7 @@ export async function importFile(
     add(counts, "expired", left.expired);
     counts.keys -= left.existing + left.expired;
   });
-  const text = options.output === "json" ? JSON.stringify(counts) : describe(counts, options);
-  await write(terminal.out, `${text}\n`);
-  return EXIT.ok;
+  return showResult(terminal, options, counts, `${describe(counts, options)}\n`);
 }
 
 function checkLeased({ leased }: Counts, { skipLeased }: ImportFileOptions): void {

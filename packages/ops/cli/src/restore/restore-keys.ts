@@ -4,6 +4,7 @@ import { EXIT } from "../exit-codes.ts";
 import { wholeNumber } from "../global-options.ts";
 import { confirmPrefixes } from "../key-arguments.ts";
 import { printable } from "../output/printable.ts";
+import { showResult } from "../output/show-result.ts";
 import { hasAuthentication, openClusterError } from "../secured-data.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -57,11 +58,8 @@ export async function restoreKeys(
       }),
     );
   });
-  const text =
-    output === "json"
-      ? `${JSON.stringify({ ...keys, restored: reader.source })}\n`
-      : reader.sourceLine + summary(keys, isDryRun);
-  await write(terminal.out, text);
+  const text = reader.sourceLine + summary(keys, isDryRun);
+  await showResult(terminal, options, { ...keys, restored: reader.source }, text);
   if (keys.leased === 0 || options.skipLeased === true) return EXIT.ok;
   await write(
     terminal.err,

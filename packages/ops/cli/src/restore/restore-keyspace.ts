@@ -4,6 +4,7 @@ import { hexId } from "@holdfast/base";
 import { type KeyspaceDescription, RequestError } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, timeoutOf } from "../global-options.ts";
+import { showResult } from "../output/show-result.ts";
 import { hasAuthentication } from "../secured-data.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -53,12 +54,9 @@ export async function restoreKeyspace(
   const { revision, restored } = await reader.withContent((content) =>
     keyspaces.restore(name, content, request),
   );
-  const text =
-    options.output === "json"
-      ? JSON.stringify({ keyspace: name, revision, restored: { ...restored, ...reader.source } })
-      : reader.describe(`keyspace ${name}`, revision, restored);
-  await write(terminal.out, `${text}\n`);
-  return EXIT.ok;
+  const json = { keyspace: name, revision, restored: { ...restored, ...reader.source } };
+  const text = `${reader.describe(`keyspace ${name}`, revision, restored)}\n`;
+  return showResult(terminal, options, json, text);
 }
 
 /** @throws UsageError if any client could drop a keyspace that has its own users */

@@ -1,7 +1,7 @@
-import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { compactJson } from "../../output/etcd-json.ts";
-import { type Terminal, write } from "../../terminal.ts";
+import { showResult } from "../../output/show-result.ts";
+import type { Terminal } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { withStore } from "../../with-client.ts";
 
@@ -27,12 +27,7 @@ export async function compact(
       ? await compactPhysically(terminal, target, options)
       : await withStore(terminal, options, (store) => store.compact(target));
 
-  const text =
-    options.output === "json"
-      ? `${JSON.stringify(compactJson(revision))}\n`
-      : `compacted revision ${target}\n`;
-  await write(terminal.out, text);
-  return EXIT.ok;
+  return showResult(terminal, options, compactJson(revision), `compacted revision ${target}\n`);
 }
 
 /** Sends the compaction to one node, which responds after it has freed its own disk space. */

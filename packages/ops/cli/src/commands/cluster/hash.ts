@@ -5,9 +5,10 @@ import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options
 import { type HashReply, type HashVerdict, hashVerdict } from "../../hash/hash-verdict.ts";
 import { replicaAddresses } from "../../hash/replica-addresses.ts";
 import { hashJson } from "../../output/etcd-json.ts";
+import { showResult } from "../../output/show-result.ts";
 import { table } from "../../output/table.ts";
 import { queryCluster } from "../../status/query-cluster.ts";
-import { type Terminal, write } from "../../terminal.ts";
+import type { Terminal } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";
 import { foreignAddresses, memberAddresses, throwIfKeyspaceRejected } from "../../with-client.ts";
 
@@ -59,10 +60,7 @@ export async function hash(terminal: Terminal, options: GlobalOptions): Promise<
   const json = compared.flatMap(({ keyspace, answers: all }) =>
     all.map((response) => ({ ...hashJson(response), keyspace })),
   );
-  await write(
-    terminal.out,
-    options.output === "json" ? `${JSON.stringify(json)}\n` : formatted(terminal, compared),
-  );
+  await showResult(terminal, options, json, formatted(terminal, compared));
   return { agree: EXIT.ok, unclear: EXIT.unavailable, differ: EXIT.conflict }[
     worstOf(compared).state
   ];

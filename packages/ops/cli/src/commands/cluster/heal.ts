@@ -1,6 +1,6 @@
-import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions } from "../../global-options.ts";
-import { type Terminal, write } from "../../terminal.ts";
+import { showResult } from "../../output/show-result.ts";
+import type { Terminal } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";
 import { foreignAddresses, leaderAt, withAdmin } from "../../with-client.ts";
 
@@ -18,9 +18,7 @@ export async function healExplain(terminal: Terminal, options: GlobalOptions): P
     using node = new AdminEndpoint(foreign.has(address) ? replied : address);
     return await node.explainHealing(call);
   });
-  const text = options.output === "json" ? JSON.stringify({ decisions }) : decisions.join("\n");
-  await write(terminal.out, `${text}\n`);
-  return EXIT.ok;
+  return showResult(terminal, options, { decisions }, `${decisions.join("\n")}\n`);
 }
 
 export function healPause(terminal: Terminal, options: GlobalOptions): Promise<number> {
@@ -42,6 +40,5 @@ async function setHealing(
   const text = paused
     ? "healing is paused: no voter will be replaced until you run holdfast cluster heal resume"
     : "healing resumed: standbys will replace voters that remain disconnected for too long";
-  await write(terminal.out, `${options.output === "json" ? JSON.stringify({ paused }) : text}\n`);
-  return EXIT.ok;
+  return showResult(terminal, options, { paused }, `${text}\n`);
 }

@@ -9,9 +9,10 @@ import {
 } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
+import { showResult } from "../../output/show-result.ts";
 import { keyspaceSection, toleranceTable } from "../../status/keyspace-status.ts";
 import { queryCluster } from "../../status/query-cluster.ts";
-import { type Terminal, write } from "../../terminal.ts";
+import type { Terminal } from "../../terminal.ts";
 
 /**
  * Prints what may fail before writes stop.
@@ -43,12 +44,8 @@ export async function tolerance(terminal: Terminal, options: GlobalOptions): Pro
     name: keyspace.name,
     ...keyspaceTolerance(keyspace),
   }));
-  const text =
-    options.output === "json"
-      ? JSON.stringify({ acceptsWrites, verdict: sentence, ...found, neededDisks, keyspaces })
-      : [...lines, ...warnings, keyspaceSection(terminal, view, toleranceTable)]
-          .join("\n")
-          .trimEnd();
-  await write(terminal.out, `${text}\n`);
+  const json = { acceptsWrites, verdict: sentence, ...found, neededDisks, keyspaces };
+  const text = [...lines, ...warnings, keyspaceSection(terminal, view, toleranceTable)].join("\n");
+  await showResult(terminal, options, json, `${text.trimEnd()}\n`);
   return state === "bad" ? EXIT.unavailable : EXIT.ok;
 }

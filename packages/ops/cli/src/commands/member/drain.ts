@@ -5,6 +5,7 @@ import { drainReplicas } from "../../members/drain-replicas.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
 import { untilSafeToStop } from "../../members/safe-to-stop.ts";
 import { TransferMonitor } from "../../members/transfer-monitor.ts";
+import { showResult } from "../../output/show-result.ts";
 import { queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { keyspacesAt, leaderAt, withAdmin } from "../../with-client.ts";
@@ -81,10 +82,6 @@ async function undoDrain(
   const node = nameOf(findMember(members, given));
   const keyspaces = await keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
   await keyspaces.drain(node, { undo: true });
-  const json = JSON.stringify({ node, drained: false });
-  await write(
-    terminal.out,
-    options.output === "json" ? `${json}\n` : `${node} is accepting replicas again\n`,
-  );
-  return EXIT.ok;
+  const text = `${node} is accepting replicas again\n`;
+  return showResult(terminal, options, { node, drained: false }, text);
 }

@@ -1,11 +1,11 @@
 import { assert } from "@holdfast/base";
 import type { ClusterMember, MembershipChange } from "@holdfast/client";
 import { isWildcardHost, parseAddress } from "@holdfast/config/address";
-import { EXIT } from "../../exit-codes.ts";
 import type { GlobalOptions } from "../../global-options.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
 import { memberJson, membersJson, memberTable } from "../../members/show-members.ts";
-import { type Terminal, write } from "../../terminal.ts";
+import { showResult } from "../../output/show-result.ts";
+import type { Terminal } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { leaderAt, withAdmin } from "../../with-client.ts";
 
@@ -31,12 +31,8 @@ export async function memberList(terminal: Terminal, options: MemberListOptions)
     const found = await admin.members({ ...call, serializable });
     return { members: found, leader: await leaderAt(admin, call) };
   });
-  const text =
-    options.output === "json"
-      ? `${JSON.stringify(membersJson(members, leader))}\n`
-      : memberTable(terminal, members, leader);
-  await write(terminal.out, text);
-  return EXIT.ok;
+  const text = memberTable(terminal, members, leader);
+  return showResult(terminal, options, membersJson(members, leader), text);
 }
 
 /** Adds a member. Its node may be started before or after. */
@@ -153,15 +149,11 @@ async function changeMembers(
     assert(found !== undefined, "the changed member must be in one of the lists");
     return { member: found, members: changed.members, leader: await leaderAt(admin, call) };
   });
-  if (options.output === "json") {
-    const json = { member: memberJson(member), ...membersJson(members, leader) };
-    await write(terminal.out, `${JSON.stringify(json)}\n`);
-    return EXIT.ok;
-  }
+  const json = { member: memberJson(member), ...membersJson(members, leader) };
   const { done, next } = describe(member);
   const rest = next === undefined ? "" : `\nnext: ${next}\n`;
-  await write(terminal.out, `${done}\n\n${memberTable(terminal, members, leader)}${rest}`);
-  return EXIT.ok;
+  const text = `${done}\n\n${memberTable(terminal, members, leader)}${rest}`;
+  return showResult(terminal, options, json, text);
 }
 
 /** Explains how to start the node of a new member. The lines can be copied. */

@@ -1,8 +1,8 @@
 import type { ClusterAdmin, ClusterMember } from "@holdfast/client";
-import { EXIT } from "../../exit-codes.ts";
 import type { GlobalOptions } from "../../global-options.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
-import { type Terminal, write } from "../../terminal.ts";
+import { showResult } from "../../output/show-result.ts";
+import type { Terminal } from "../../terminal.ts";
 import { leaderAt, withAdmin } from "../../with-client.ts";
 
 interface Transfer {
@@ -22,12 +22,9 @@ export async function moveLeader(
 ): Promise<number> {
   const transfer = await withAdmin(terminal, options, (admin, call) => move(admin, given, call));
   const { leader, before } = transfer;
-  const text =
-    options.output === "json"
-      ? `${JSON.stringify({ leader: String(leader), before: String(before ?? 0) })}\n`
-      : transferText(transfer);
-  await write(terminal.out, text);
-  return EXIT.ok;
+  const json = { leader: String(leader), before: String(before ?? 0) };
+  const text = transferText(transfer);
+  return showResult(terminal, options, json, text);
 }
 
 async function move(

@@ -1,0 +1,14 @@
+import { EXIT } from "../exit-codes.ts";
+import type { GlobalOptions } from "../global-options.ts";
+import { type Terminal, write } from "../terminal.ts";
+
+/** Writes the result of a command: `json` with `-o json`, otherwise `text`. Returns `EXIT.ok`. */
+export async function showResult(
+  terminal: Terminal,
+  { output }: GlobalOptions,
+  json: object,
+  text: string,
+): Promise<number> {
+  await write(terminal.out, output === "json" ? `${JSON.stringify(json)}\n` : text);
+  return EXIT.ok;
+}
