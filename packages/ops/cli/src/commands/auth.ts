@@ -7,7 +7,7 @@ import {
   type KeyOptions,
   selectKeys,
 } from "../key-arguments.ts";
-import { printable as printableBytes } from "../output/printable.ts";
+import { printable } from "../output/printable.ts";
 import type { AnonymousOption } from "../secured-data.ts";
 import { promptNewPassword, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -123,10 +123,10 @@ export async function userPasswd(
 
 /** Describes the keys of a permission and its type. */
 export function describePermission({ type, key, rangeEnd }: RolePermission): string {
-  const from = printableBytes(key);
+  const from = printable(key);
   if (rangeEnd.length === 0) return `${type} ${from}`;
   const isOpen = rangeEnd.length === 1 && rangeEnd[0] === 0;
-  return `${type} ${from} ${isOpen ? "and all keys after it" : `to ${printableBytes(rangeEnd)}`}`;
+  return `${type} ${from} ${isOpen ? "and all keys after it" : `to ${printable(rangeEnd)}`}`;
 }
 
 /** As in etcdctl, the end of a range may be an argument. */
@@ -162,8 +162,4 @@ export function roleRevokePermission(
     await auth.revokePermission(role, keys, call);
     return `permission revoked from role ${printable(role)}`;
   });
-}
-
-export function printable(name: string): string {
-  return printableBytes(Buffer.from(name));
 }

@@ -39,12 +39,7 @@ function formatted({ colours }: Terminal, findings: readonly Finding[]): string 
   if (findings.length === 0) return colours.green("no findings");
   const shown = findings.map(({ severity, problem, cause, next }) => {
     const colour = severity === "error" ? colours.red : colours.yellow;
-    return `${colour(`${severity}: ${safe(problem)}`)}\n  cause: ${safe(cause)}\n  next: ${safe(resolveDocPaths(next))}`;
+    return `${colour(`${severity}: ${printable(problem)}`)}\n  cause: ${printable(cause)}\n  next: ${printable(resolveDocPaths(next))}`;
   });
   return [countOf(findings.length, "finding"), ...shown].join("\n\n");
-}
-
-/** Causes may have texts of nodes. */
-function safe(text: string): string {
-  return printable(Buffer.from(text));
 }

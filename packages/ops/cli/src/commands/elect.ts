@@ -58,7 +58,7 @@ async function campaign(
 ): Promise<number> {
   const ttlSeconds = wholeNumber("--ttl", options.ttl ?? "10", 2, TTL_SECONDS_MAX);
   await using leadership = await store.campaign(name, value, { ttlSeconds, signal });
-  await write(terminal.out, `${printable(leadership.key)}\t${printable(Buffer.from(value))}\n`);
+  await write(terminal.out, `${printable(leadership.key)}\t${printable(value)}\n`);
   const either = AbortSignal.any([leadership.lost, signal]);
   await new Promise<void>((resolve) => {
     if (either.aborted) resolve();

@@ -45,7 +45,7 @@ export async function get(terminal: Terminal, key: string, options: GetOptions):
   if (terminal.isInteractive)
     await write(
       terminal.err,
-      `key not found: ${printable(Buffer.from(key))}\n  next: add --prefix to list the keys that start with it\n`,
+      `key not found: ${printable(key)}\n  next: add --prefix to list the keys that start with it\n`,
     );
   return EXIT.notFound;
 }

@@ -128,13 +128,13 @@ function details(terminal: Terminal, keyspace: KeyspaceDescription): string {
     quota: quotaBytes === undefined ? "as in the cluster file" : byteCount(quotaBytes),
     "rate limit": requestsPerSecond === undefined ? "none" : `${requestsPerSecond} requests/s`,
     "leader zone": keyspace.leaderZone ?? "any",
-    "bound users": printable(Buffer.from(users.join(", "))) || "none",
+    "bound users": printable(users.join(", ")) || "none",
   }).map(([what, value]) => `${terminal.colours.dim(what.padEnd(13))} ${value}\n`);
   const rows = keyspace.members.map(({ node, zone = "-", role, problem = "-" }) => [
     node,
     zone,
     keyspace.nodes.includes(node) || keyspace.standbys?.includes(node) ? role : `${role}, leaving`,
-    printable(Buffer.from(problem)),
+    printable(problem),
   ]);
   return `${facts.join("")}\n${table(terminal, ["NODE", "ZONE", "ROLE", "PROBLEM"], rows)}`;
 }

@@ -100,5 +100,5 @@ async function putIf(
     current === undefined
       ? "does not exist"
       : `was last modified at revision ${current.modRevision}`;
-  throw new ConflictError(`condition not met: ${printable(Buffer.from(put.key))} ${state}`);
+  throw new ConflictError(`condition not met: ${printable(put.key)} ${state}`);
 }

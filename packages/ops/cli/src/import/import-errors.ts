@@ -37,7 +37,7 @@ export class KeysExistError extends HoldfastError {
   readonly outcome = "not-applied";
 
   constructor(keys: number, prefix: string) {
-    const which = prefix === "" ? "" : ` with the prefix ${printable(Buffer.from(prefix))}`;
+    const which = prefix === "" ? "" : ` with the prefix ${printable(prefix)}`;
     super(`the cluster already contains keys${which} (${keys}); nothing was changed`);
   }
 }

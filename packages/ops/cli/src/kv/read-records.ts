@@ -28,7 +28,7 @@ class MalformedFileError extends HoldfastError {
   readonly outcome = "not-applied";
 
   constructor(place: string, reason: string) {
-    super(`${place}: ${printable(Buffer.from(reason))}`);
+    super(`${place}: ${printable(reason)}`);
   }
 }
 

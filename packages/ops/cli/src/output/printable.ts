@@ -10,10 +10,11 @@ export function asText(bytes: Uint8Array): string | undefined {
 }
 
 /**
- * Formats bytes safely for a terminal, on one line: UTF-8 as text with escaped control characters,
- * anything else entirely in hexadecimal.
+ * Formats bytes or text safely for a terminal, on one line: UTF-8 as text with escaped control
+ * characters, anything else entirely in hexadecimal.
  */
-export function printable(bytes: Uint8Array): string {
+export function printable(given: Uint8Array | string): string {
+  const bytes = typeof given === "string" ? Buffer.from(given) : given;
   const text = asText(bytes);
   if (text === undefined) return `0x${Buffer.from(bytes).toString("hex")}`;
   return text.replace(/[\p{Cc}\p{Cf}\u2028\u2029\\]/gu, escapeCharacter);

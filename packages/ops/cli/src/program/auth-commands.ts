@@ -4,12 +4,12 @@ import {
   authDisable,
   authEnable,
   describePermission,
-  printable,
   roleGrantPermission,
   roleRevokePermission,
   userAdd,
   userPasswd,
 } from "../commands/auth.ts";
+import { printable } from "../output/printable.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands for users and roles, with etcdctl's names. */

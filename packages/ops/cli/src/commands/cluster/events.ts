@@ -56,13 +56,8 @@ function idOf({ node, number }: ClusterEvent): string {
 
 function lineOf({ colours }: Terminal, { time, node, severity, kind, text }: ClusterEvent): string {
   const colour = severity === "error" ? colours.red : colours.yellow;
-  const shown = safe(text);
-  return `${colours.dim(time)}  ${safe(node).padEnd(8)} ${safe(kind).padEnd(15)} ${severity === "info" ? shown : colour(shown)}`;
-}
-
-/** Texts may come from other nodes. */
-function safe(text: string): string {
-  return printable(Buffer.from(text));
+  const shown = printable(text);
+  return `${colours.dim(time)}  ${printable(node).padEnd(8)} ${printable(kind).padEnd(15)} ${severity === "info" ? shown : colour(shown)}`;
 }
 
 const UNITS_MS: Readonly<Record<string, number>> = {

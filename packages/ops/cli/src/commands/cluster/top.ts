@@ -191,7 +191,7 @@ function clientsOf(measured: readonly Measured[]): readonly FrequentClient[] {
 function clientRow(client: FrequentClient): readonly string[] {
   const { name, user, host, readsPerSecond, writesPerSecond } = client;
   return [
-    ...[name, user, host].map((text) => printable(Buffer.from(text)) || "-"),
+    ...[name, user, host].map((text) => printable(text) || "-"),
     rate(readsPerSecond),
     rate(writesPerSecond),
     describePorts(client) || "-",
