@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { isatty } from "node:tty";
 import { STOP_MESSAGE } from "@holdfast/base/node";
 import { statusAfterSignal } from "./exit-codes.ts";
@@ -63,16 +64,14 @@ export function signalHandler(actions: StopActions, now: () => number): (signal:
 
 /**
  * The first stop signal aborts the AbortSignal `signal`. Another one at least a second later ends
- * the process at once.
+ * the process at once. Disposal stops listening to the signals.
  */
-export interface StopWait {
+export interface StopWait extends Disposable {
   readonly signal: AbortSignal;
   /** Waits for a signal; resolves with false after `ms`. */
   within(ms: number): Promise<boolean>;
   /** The exit status of a command that the signal has kept from doing its work. */
   exitStatus(): number;
-  /** Stops listening to the signals. */
-  remove(): void;
 }
 
 export function listenForStopSignal(): StopWait {
@@ -88,20 +87,18 @@ export function listenForStopSignal(): StopWait {
   });
   return {
     signal,
-    remove,
+    [Symbol.dispose]: remove,
     exitStatus: () => statusAfterSignal(received),
-    within: (ms) =>
-      new Promise((resolve) => {
-        if (signal.aborted) return resolve(true);
-        const timer = setTimeout(() => resolve(false), ms);
-        signal.addEventListener(
-          "abort",
-          () => {
-            clearTimeout(timer);
-            resolve(true);
-          },
-          { once: true },
-        );
-      }),
+    within: (ms) => pause(ms, false, { signal }).catch(() => true),
   };
+}
+
+/** Resolves when one of the signals has fired. */
+export function untilAborted(...signals: readonly AbortSignal[]): Promise<void> {
+  return new Promise((resolve) => {
+    for (const signal of signals) {
+      if (signal.aborted) resolve();
+      else signal.addEventListener("abort", () => resolve(), { once: true });
+    }
+  });
 }

@@ -3,7 +3,7 @@ import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { entryJson } from "../output/etcd-json.ts";
 import { printable } from "../output/printable.ts";
-import { listenForStopSignal } from "../stop-signals.ts";
+import { listenForStopSignal, untilAborted } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
@@ -31,7 +31,7 @@ export function elect(
     throw new UsageError("specify either a VALUE to campaign with, or --listen");
   }
   return withStore(terminal, options, async (store) => {
-    const stop = listenForStopSignal();
+    using stop = listenForStopSignal();
     try {
       if (value === undefined)
         return await observe(terminal, store, { name, options, signal: stop.signal });
@@ -39,8 +39,6 @@ export function elect(
     } catch (error) {
       if (stop.signal.aborted) return listen ? EXIT.ok : stop.exitStatus();
       throw error;
-    } finally {
-      stop.remove();
     }
   });
 }
@@ -59,11 +57,7 @@ async function campaign(
   const ttlSeconds = wholeNumber("--ttl", options.ttl ?? "10", 2, TTL_SECONDS_MAX);
   await using leadership = await store.campaign(name, value, { ttlSeconds, signal });
   await write(terminal.out, `${printable(leadership.key)}\t${printable(value)}\n`);
-  const either = AbortSignal.any([leadership.lost, signal]);
-  await new Promise<void>((resolve) => {
-    if (either.aborted) resolve();
-    else either.addEventListener("abort", () => resolve(), { once: true });
-  });
+  await untilAborted(leadership.lost, signal);
   if (signal.aborted) return EXIT.ok;
   await write(terminal.err, "error LEASE_LOST: another process may be the leader now\n");
   return EXIT.unavailable;

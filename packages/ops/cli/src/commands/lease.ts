@@ -80,14 +80,13 @@ export async function leaseKeepAlive(
 ): Promise<number> {
   const id = leaseId(hex);
   await withStore(terminal, options, async (store) => {
-    const stop = listenForStopSignal();
+    using stop = listenForStopSignal();
     let isOver = false;
     while (!isOver) {
       const seconds = await renew(terminal, store, id, options);
       if (options.once === true) break;
       isOver = await stop.within((seconds * 1000) / RENEWALS_PER_TTL);
     }
-    stop.remove();
   });
   return EXIT.ok;
 }

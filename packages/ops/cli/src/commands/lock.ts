@@ -4,7 +4,7 @@ import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { ProcessGroup } from "../lock/process-group.ts";
 import { printable } from "../output/printable.ts";
-import { listenForStopSignal, type StopWait } from "../stop-signals.ts";
+import { listenForStopSignal, type StopWait, untilAborted } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { withStore } from "../with-client.ts";
 
@@ -33,7 +33,7 @@ export function lock(
 ): Promise<number> {
   const ttlSeconds = wholeNumber("--ttl", options.ttl ?? "10", 2, TTL_SECONDS_MAX);
   return withStore(terminal, options, async (store) => {
-    const stop = listenForStopSignal();
+    using stop = listenForStopSignal();
     try {
       const held = await store.lock(name, { ttlSeconds, signal: stop.signal });
       try {
@@ -48,8 +48,6 @@ export function lock(
     } catch (error) {
       if (stop.signal.aborted) return stop.exitStatus();
       throw error;
-    } finally {
-      stop.remove();
     }
   });
 }
@@ -60,7 +58,7 @@ async function hold(
   { command, stop }: { readonly command: readonly string[]; readonly stop: StopWait },
 ): Promise<number> {
   if (stop.signal.aborted) return stop.exitStatus();
-  const interrupted = aborted(held.lost, stop.signal);
+  const interrupted = untilAborted(held.lost, stop.signal);
   let status: number = EXIT.ok;
   if (command.length > 0) {
     status = await runCommand(terminal, command, held, interrupted);
@@ -102,14 +100,4 @@ async function runCommand(
 async function reportLost(terminal: Terminal): Promise<number> {
   await write(terminal.err, "error LEASE_LOST: another process may hold the lock now\n");
   return EXIT.unavailable;
-}
-
-/** Resolves when one of the signals is aborted. */
-function aborted(...signals: readonly AbortSignal[]): Promise<void> {
-  return new Promise((resolve) => {
-    for (const signal of signals) {
-      if (signal.aborted) resolve();
-      else signal.addEventListener("abort", () => resolve(), { once: true });
-    }
-  });
 }

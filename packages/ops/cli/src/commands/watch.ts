@@ -27,15 +27,11 @@ export async function watch(
 
   return withStore(terminal, options, async (store) => {
     const changes = store.watch(keys, settings);
-    const stop = listenForStopSignal();
+    using stop = listenForStopSignal();
     stop.signal.addEventListener("abort", () => changes.close());
-    try {
-      await announce(terminal, changes, options);
-      const printed = await print(terminal, changes, { ...options, limit: count });
-      return printed < count ? stop.exitStatus() : EXIT.ok;
-    } finally {
-      stop.remove();
-    }
+    await announce(terminal, changes, options);
+    const printed = await print(terminal, changes, { ...options, limit: count });
+    return printed < count ? stop.exitStatus() : EXIT.ok;
   });
 }
 

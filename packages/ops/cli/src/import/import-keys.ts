@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type AccessOptions, connect, type Holdfast, type RangeResponse } from "@holdfast/client";
 import { keyProgress } from "../snapshot/progress-bar.ts";
-import { listenForStopSignal } from "../stop-signals.ts";
+import { listenForStopSignal, untilAborted } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { EtcdReader } from "./etcd-reader.ts";
 import {
@@ -142,17 +142,10 @@ async function untilStopped(
   copying: Promise<void>,
   listening: () => Promise<void>,
 ): Promise<void> {
-  const stop = listenForStopSignal();
-  try {
-    const stopped = new Promise<void>((resolve) => {
-      stop.signal.addEventListener("abort", () => resolve(), { once: true });
-    });
-    const hint = "mirroring further changes; stop the source's clients, then press Ctrl-C\n";
-    const told = listening().then(() => write(terminal.err, hint));
-    await whileCopying(copying, Promise.all([told, stopped]));
-  } finally {
-    stop.remove();
-  }
+  using stop = listenForStopSignal();
+  const hint = "mirroring further changes; stop the source's clients, then press Ctrl-C\n";
+  const told = listening().then(() => write(terminal.err, hint));
+  await whileCopying(copying, Promise.all([told, untilAborted(stop.signal)]));
 }
 
 /** Waits for `work`, and fails if the copying of changes ends before. */

@@ -26,27 +26,23 @@ export async function events(terminal: Terminal, options: EventsOptions): Promis
   const isJson = options.json === true || output === "json";
   const printed = new Set<string>();
   let isFirst = true;
-  const stop = listenForStopSignal();
-  try {
-    do {
-      const found = await requestEvents(endpoints, query, timeoutOf(options)).catch(
-        (failure: unknown) => {
-          if (isFirst) throw failure;
-          // The next request may reach a node again.
-          return [];
-        },
-      );
-      isFirst = false;
-      // A node may get an old event of another node late, so the time of the last one is no mark.
-      const next = found.filter((event) => !printed.has(idOf(event)));
-      for (const event of next) printed.add(idOf(event));
-      const lines = next.map((event) => (isJson ? JSON.stringify(event) : lineOf(terminal, event)));
-      await write(terminal.out, lines.map((line) => `${line}\n`).join(""));
-      if (printed.size === 0 && !isJson && !follow) await write(terminal.err, "no events\n");
-    } while (follow && !(await stop.within(FOLLOW_MS)));
-  } finally {
-    stop.remove();
-  }
+  using stop = listenForStopSignal();
+  do {
+    const found = await requestEvents(endpoints, query, timeoutOf(options)).catch(
+      (failure: unknown) => {
+        if (isFirst) throw failure;
+        // The next request may reach a node again.
+        return [];
+      },
+    );
+    isFirst = false;
+    // A node may get an old event of another node late, so the time of the last one is no mark.
+    const next = found.filter((event) => !printed.has(idOf(event)));
+    for (const event of next) printed.add(idOf(event));
+    const lines = next.map((event) => (isJson ? JSON.stringify(event) : lineOf(terminal, event)));
+    await write(terminal.out, lines.map((line) => `${line}\n`).join(""));
+    if (printed.size === 0 && !isJson && !follow) await write(terminal.err, "no events\n");
+  } while (follow && !(await stop.within(FOLLOW_MS)));
   return EXIT.ok;
 }
 

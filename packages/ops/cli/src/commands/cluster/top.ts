@@ -73,21 +73,17 @@ export async function top(terminal: Terminal, options: TopOptions): Promise<numb
   const seconds = wholeNumber("--interval", options.interval, 1, INTERVAL_SECONDS_MAX);
   const isLive = terminal.isInteractive && options.once !== true && options.output !== "json";
   using nodes = new Nodes(endpointsOf(options, terminal), timeoutOf(options));
-  const stop = listenForStopSignal();
-  try {
-    let measured = await nodes.measure();
-    if (isLive) await write(terminal.out, `measuring for ${seconds} s …\n`);
-    while (!(await stop.within(seconds * 1000))) {
-      measured = await nodes.measure();
-      const text = options.output === "json" ? json(measured) : screen(terminal, measured);
-      if (isLive) terminal.out.write(CLEAR);
-      await write(terminal.out, isLive ? `${text}\npress Ctrl-C to exit\n` : text);
-      if (!isLive) break;
-    }
-    return measured.some(({ load }) => load !== undefined) ? EXIT.ok : EXIT.unavailable;
-  } finally {
-    stop.remove();
+  using stop = listenForStopSignal();
+  let measured = await nodes.measure();
+  if (isLive) await write(terminal.out, `measuring for ${seconds} s …\n`);
+  while (!(await stop.within(seconds * 1000))) {
+    measured = await nodes.measure();
+    const text = options.output === "json" ? json(measured) : screen(terminal, measured);
+    if (isLive) terminal.out.write(CLEAR);
+    await write(terminal.out, isLive ? `${text}\npress Ctrl-C to exit\n` : text);
+    if (!isLive) break;
   }
+  return measured.some(({ load }) => load !== undefined) ? EXIT.ok : EXIT.unavailable;
 }
 
 /** Measures all members of a cluster. */
