@@ -77,13 +77,8 @@ export class GrpcWatchTransport implements WatchTransport {
   }
 
   #client(address: string): WatchClient {
-    let client = this.#clients.get(address);
-    if (client === undefined) {
-      const { etcdserverpb } = loadProtocol();
-      client = new etcdserverpb.Watch(...this.#access.to(address));
-      this.#clients.set(address, client);
-    }
-    return client;
+    const { Watch } = loadProtocol().etcdserverpb;
+    return this.#clients.getOrInsertComputed(address, () => new Watch(...this.#access.to(address)));
   }
 }
 

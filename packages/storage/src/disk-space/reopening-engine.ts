@@ -73,7 +73,7 @@ export class ReopeningEngine implements Engine {
   readonly #limits: ReopeningLimits;
   readonly #snapshots = new Set<ReopeningSnapshot>();
   #inner: Engine;
-  #reopening: Reopening | undefined;
+  #reopening: PromiseWithResolvers<void> | undefined;
   /** The failure of the last batch. No other batch is written until the engine is reopened. */
   #diskFullReason: DiskFullError | undefined;
   #separatedPrefix: ByteString | undefined;
@@ -159,7 +159,7 @@ export class ReopeningEngine implements Engine {
 
   /** During a reopening, the snapshot is taken afterwards: nothing is written until then. */
   snapshot(): EngineSnapshot {
-    const snapshot: ReopeningSnapshot = new ReopeningSnapshot(this.#reopening?.over, () =>
+    const snapshot: ReopeningSnapshot = new ReopeningSnapshot(this.#reopening?.promise, () =>
       this.#snapshots.delete(snapshot),
     );
     this.#snapshots.add(snapshot);
@@ -194,7 +194,7 @@ export class ReopeningEngine implements Engine {
 
   async close(): Promise<void> {
     this.stopWaiting();
-    this.#reopening?.fail(new Error("the state was closed"));
+    this.#reopening?.reject(new Error("the state was closed"));
     await this.#inner.close();
   }
 
@@ -209,7 +209,7 @@ export class ReopeningEngine implements Engine {
       return undefined;
     } catch (error) {
       if (!(error instanceof DiskFullError)) {
-        this.#reopening?.fail(error);
+        this.#reopening?.reject(error);
         throw error;
       }
       this.#diskFullReason = error;
@@ -225,14 +225,14 @@ export class ReopeningEngine implements Engine {
 
   /** If opening fails for lack of disk space, reads wait until the next attempt. */
   async #reopen(): Promise<void> {
-    this.#reopening ??= new Reopening();
+    this.#reopening ??= startReopening();
     for (const snapshot of this.#snapshots) snapshot.invalidate();
     await this.#inner.close();
     this.#inner = await this.#deps.open();
     if (this.#separatedPrefix !== undefined) this.#inner.separateValues?.(this.#separatedPrefix);
     this.#diskFullReason = undefined;
     for (const snapshot of this.#snapshots) snapshot.take(this.#inner);
-    this.#reopening.end();
+    this.#reopening.resolve();
     this.#reopening = undefined;
   }
 
@@ -240,7 +240,7 @@ export class ReopeningEngine implements Engine {
    * Starts the read synchronously if possible, so that it sees the state at the time of the call.
    */
   #whenOpen<Result>(read: () => Promise<Result>): Promise<Result> {
-    return this.#reopening === undefined ? read() : this.#reopening.over.then(read);
+    return this.#reopening === undefined ? read() : this.#reopening.promise.then(read);
   }
 
   #logRetry(diskFullReason: DiskFullError, released: boolean): void {
@@ -271,26 +271,17 @@ export class ReopeningEngine implements Engine {
       cause: this.#diskFullReason,
       next: "then restart the node",
     });
-    this.#reopening?.fail(failure);
+    this.#reopening?.reject(failure);
     return failure;
   }
 }
 
-/** The time from closing the engine until it is open again. */
-class Reopening {
-  /** Resolves when the engine is open; rejects if it cannot be opened. */
-  readonly over: Promise<void>;
-  end: () => void = () => undefined;
-  fail: (failure: unknown) => void = () => undefined;
-
-  constructor() {
-    this.over = new Promise((resolve, reject) => {
-      this.end = resolve;
-      this.fail = reject;
-    });
-    // Without a waiting read, the rejection would be unhandled.
-    this.over.catch(() => undefined);
-  }
+/** Resolves when the engine is open again; rejects if it cannot be opened. */
+function startReopening(): PromiseWithResolvers<void> {
+  const reopening = Promise.withResolvers<void>();
+  // Without a waiting read, the rejection would be unhandled.
+  reopening.promise.catch(() => undefined);
+  return reopening;
 }
 
 /**

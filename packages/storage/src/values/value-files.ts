@@ -91,10 +91,7 @@ export class ValueFiles {
 
   /** Keeps the current files on disk until the returned function is called. */
   hold(): () => void {
-    let end = (): void => undefined;
-    const ended = new Promise<void>((resolve) => {
-      end = resolve;
-    });
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     const reader = { lastNumber: this.#lastNumber, ended, end };
     this.#readers.add(reader);
     return () => {

@@ -47,14 +47,8 @@ function largestGroups(
   count: number,
   idOf: (sample: Sample) => string | number,
 ): readonly Group[] {
-  const groups = new Map<string | number, Group>();
-  for (const sample of samples) {
-    const id = idOf(sample);
-    const group = groups.get(id);
-    if (group === undefined) groups.set(id, [sample]);
-    else group.push(sample);
-  }
-  return [...groups.values()].sort((a, b) => weightOf(b) - weightOf(a)).slice(0, count);
+  const groups = [...Map.groupBy(samples, idOf).values()] as Group[];
+  return groups.sort((a, b) => weightOf(b) - weightOf(a)).slice(0, count);
 }
 
 function weightOf(samples: readonly Sample[]): number {

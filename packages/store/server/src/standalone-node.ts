@@ -72,10 +72,7 @@ export async function runStandaloneNode(
   const resources = new Resources();
   const stop = (): Promise<void> =>
     resources.close().then(() => logger.info({ code: "node-stopped" }, "node stopped"));
-  let end: (end: NodeEnd) => void = () => undefined;
-  const stopped = new Promise<NodeEnd>((resolve) => {
-    end = resolve;
-  });
+  const { promise: stopped, resolve: end } = Promise.withResolvers<NodeEnd>();
   try {
     const node = await startNode(
       options,

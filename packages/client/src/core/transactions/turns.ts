@@ -33,10 +33,7 @@ export class Turns {
     const begun = Promise.all(
       [...uses].map(([key, use]) => this.#last.get(key)?.[use === "read" ? "writer" : "all"]),
     );
-    let end = (): void => undefined;
-    const ended = new Promise<void>((resolve) => {
-      end = resolve;
-    });
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     const over = begun.then(() => within(this.#clock, limitMs, ended));
     for (const [key, use] of uses) {
       const { writer, all: earlier } = this.#last.get(key) ?? {};

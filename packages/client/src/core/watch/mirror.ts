@@ -216,10 +216,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   }
 
   async #nextRevision(deadline: Deadline, round: number): Promise<void> {
-    let wake = (): void => undefined;
-    const woken = new Promise<void>((resolve) => {
-      wake = resolve;
-    });
+    const { promise: woken, resolve: wake } = Promise.withResolvers<void>();
     this.#waiting.add(wake);
     const pauseMs = jitteredBackoffMs(PROGRESS_MS, this.#keys.connection.deps.random, round);
     await deadline.wait(pauseMs, woken).finally(() => this.#waiting.delete(wake));

@@ -115,9 +115,8 @@ export class LeaseCopies implements AsyncDisposable {
 
   async #has(id: bigint): Promise<boolean> {
     if (id === 0n || this.#copies.has(id)) return true;
-    const copying = this.#copying.get(id) ?? this.#copy(id).finally(() => this.#copying.delete(id));
-    this.#copying.set(id, copying);
-    return copying;
+    const copy = () => this.#copy(id).finally(() => this.#copying.delete(id));
+    return this.#copying.getOrInsertComputed(id, copy);
   }
 
   async #copy(id: bigint): Promise<boolean> {

@@ -33,14 +33,12 @@ export class SourceDeadlines {
 
   /** Returns whether the source has the lease. */
   #ask(id: bigint): Promise<boolean> {
-    const request =
-      this.#requests.get(id) ??
+    return this.#requests.getOrInsertComputed(id, () =>
       this.#source.remainingSeconds(id).then((seconds) => {
         // The source rounds down, and no copy may expire early.
         if (seconds !== undefined) this.#ends.set(id, performance.now() + (seconds + 1) * 1000);
         return seconds !== undefined;
-      });
-    this.#requests.set(id, request);
-    return request;
+      }),
+    );
   }
 }

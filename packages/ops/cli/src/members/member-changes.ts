@@ -118,9 +118,9 @@ export class MemberChanges implements Disposable {
 
   /** Uses the node that has just confirmed the members. A removed one would send an old list. */
   #keyspacesAt({ endpoint = "" }: ClusterAdmin): GrpcKeyspaces {
-    const client = this.#keyspaces.get(endpoint) ?? connectKeyspaces(endpoint, this.#timeoutMs);
-    this.#keyspaces.set(endpoint, client);
-    return client;
+    return this.#keyspaces.getOrInsertComputed(endpoint, () =>
+      connectKeyspaces(endpoint, this.#timeoutMs),
+    );
   }
 
   /** Returns `undefined` when nothing is left to do. */

@@ -12,6 +12,7 @@ import {
   SOCKET_OPTIONS,
 } from "@holdfast/grpc-http2";
 import { endLater } from "@holdfast/protocol";
+import { completesWithin } from "../completes-within.ts";
 import type { HttpServers } from "../http/http-server.ts";
 import type { RpcMetrics } from "../requests/rpc-metrics.ts";
 import { listen, type TlsUse } from "./listen.ts";
@@ -183,8 +184,8 @@ export class ClientPort {
     for (const connection of this.#grpcConnections.values()) connection.drain();
     http.closeIdleConnections();
     sockets.closeIdleConnections();
-    await within(graceMs, calls.idle());
-    await within(Math.min(graceMs, FLUSH_MS), this.#allClosed());
+    await completesWithin(calls.idle(), graceMs);
+    await completesWithin(this.#allClosed(), Math.min(graceMs, FLUSH_MS));
     endLater(() => {
       http.close();
       sockets.close();
@@ -295,15 +296,4 @@ function addBytes(counts: ByteCounts, { bytesRead, bytesWritten }: Socket): void
 
 function ignoreReset(): void {
   // The "close" event follows, and its listener removes the socket.
-}
-
-/** Resolves when the work has ended, or after `limitMs`. */
-function within(limitMs: number, work: Promise<void>): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, limitMs);
-    void work.then(() => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
 }

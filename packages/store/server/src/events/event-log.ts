@@ -151,14 +151,11 @@ export class EventLog {
    * frequent event does not displace a rare one.
    */
   #removeOldest(): void {
-    const groups = new Map<string, [string, ClusterEvent][]>();
-    for (const entry of [...this.#events].sort(([, a], [, b]) => b.at - a.at)) {
-      const [, { kind, severity, node }] = entry;
-      const key = `${kind} ${severity} ${node}`;
-      const group = groups.get(key);
-      if (group === undefined) groups.set(key, [entry]);
-      else group.push(entry);
-    }
+    const newestFirst = [...this.#events].sort(([, a], [, b]) => b.at - a.at);
+    const groups = Map.groupBy(
+      newestFirst,
+      ([, { kind, severity, node }]) => `${kind} ${severity} ${node}`,
+    );
     let longest = EVENTS_KEPT;
     const kept = () => [...groups.values()].flatMap((group) => group.slice(0, longest));
     while (kept().length > EVENTS_KEPT) longest = Math.floor(longest * 0.9);

@@ -25,6 +25,7 @@ import {
   ParentBasedSampler,
   TracerProvider,
 } from "@opentelemetry/sdk-trace";
+import { completesWithin } from "../completes-within.ts";
 import { configuredSampler } from "./trace-sampler.ts";
 
 /** How long a stopping node tries to export the last spans, in ms. */
@@ -110,12 +111,7 @@ export class RequestTraces {
 
   /** Exports the last spans. A failure has been logged. */
   async close(): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, CLOSE_MS_MAX);
-    });
-    await Promise.race([this.#provider.shutdown(), late]).catch(() => undefined);
-    clearTimeout(timer);
+    await completesWithin(this.#provider.shutdown(), CLOSE_MS_MAX).catch(() => undefined);
   }
 }
 

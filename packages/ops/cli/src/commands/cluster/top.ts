@@ -141,9 +141,7 @@ class Nodes implements Disposable {
 
   async #node(address: string): Promise<AdminEndpoint> {
     const { AdminEndpoint } = await import("@holdfast/client");
-    const known = this.#connected.get(address) ?? new AdminEndpoint(address);
-    this.#connected.set(address, known);
-    return known;
+    return this.#connected.getOrInsertComputed(address, () => new AdminEndpoint(address));
   }
 }
 
