@@ -43,7 +43,6 @@ export class UnaryCalls<Service extends Client> {
   ): Promise<ReplyOf<Service[Name]>> {
     const method = this.client[name] as (...given: unknown[]) => ClientUnaryCall;
     return new Promise((resolve, reject) => {
-      const stopListening = onAbort(signal, () => endLater(() => call.cancel()));
       const settle = (error: ServiceError | null, reply: ReplyOf<Service[Name]>): void => {
         stopListening();
         if (error === null) resolve(reply);
@@ -52,6 +51,8 @@ export class UnaryCalls<Service extends Client> {
       // gRPC deadlines use the wall clock.
       const options = { deadline: Date.now() + timeoutMs };
       const call = method.call(this.client, request, metadata, options, settle);
+      // Last, because a closed client throws. gRPC never settles a call synchronously.
+      const stopListening = onAbort(signal, () => endLater(() => call.cancel()));
     });
   }
 
