@@ -1,6 +1,6 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { addAbortListener } from "node:events";
 import { isatty } from "node:tty";
-import { STOP_MESSAGE } from "@holdfast/base/node";
+import { STOP_MESSAGE, SystemClock } from "@holdfast/base/node";
 import { statusAfterSignal } from "./exit-codes.ts";
 
 /**
@@ -89,7 +89,15 @@ export function listenForStopSignal(): StopWait {
     signal,
     [Symbol.dispose]: remove,
     exitStatus: () => statusAfterSignal(received),
-    within: (ms) => pause(ms, false, { signal }).catch(() => true),
+    async within(ms) {
+      const { promise, resolve } = Promise.withResolvers<unknown>();
+      // Unlike `setTimeout`, the clock accepts delays of more than 24 days.
+      const cancel = new SystemClock().timer(ms, () => resolve(undefined));
+      using _ = addAbortListener(signal, resolve);
+      await promise;
+      cancel();
+      return signal.aborted;
+    },
   };
 }
 
