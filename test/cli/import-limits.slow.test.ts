@@ -49,9 +49,9 @@ test("an export without keys can be imported", async () => {
 test("--if-absent stays within a keyspace's rate limit", async () => {
   await using three = await startCluster();
   await using store = await three.connect();
-  await store.keyspaces.create("limited", { requestsPerSecond: 200 });
+  await store.keyspaces.create("limited", { requestsPerSecond: 15 });
   const file = join(three.directory, "many.jsonl");
-  const records = Array.from({ length: 1400 }, (_, at) => `{"key":"k/${at}","value":""}\n`);
+  const records = Array.from({ length: 120 }, (_, at) => `{"key":"k/${at}","value":""}\n`);
   await writeFile(file, records.join(""));
 
   const options = ["--if-absent", "--keyspace=limited", `--endpoints=${three.endpoints}`];

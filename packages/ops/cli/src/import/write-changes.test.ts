@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type CopiedChange, transactionLength, transactionsOf } from "./write-changes.ts";
+import { type CopiedChange, transactionLength } from "./write-changes.ts";
 
 function change(key: string, revision: number, bytes = 1): CopiedChange {
   return { key: Buffer.from(key), revision, value: new Uint8Array(bytes), lease: 0n };
@@ -26,7 +26,7 @@ test.each([
 test("with a higher limit, a part still ends before a key that it already has", () => {
   const changes = [...many(300, 1), change("1/0", 2), ...many(600, 3)];
 
-  const lengths = Array.from(transactionsOf(changes, 500), ({ length }) => length);
+  const lengths = [0, 300, 301, 801].map((at) => transactionLength(changes.slice(at), 500));
 
   expect(lengths).toEqual([300, 1, 500, 100]);
 });

@@ -79,10 +79,9 @@ function namingKey(key: Uint8Array): (error: unknown) => never {
 /** Divides changes into transactions, in order. */
 export function* transactionsOf<Change extends CopiedChange>(
   changes: readonly Change[],
-  lengthMax: number = OPERATIONS_MAX,
 ): Generator<readonly Change[]> {
   for (let at = 0; at < changes.length;) {
-    const length = transactionLength(changes.slice(at, at + lengthMax + 1), lengthMax);
+    const length = transactionLength(changes.slice(at, at + OPERATIONS_MAX + 1));
     yield changes.slice(at, at + length);
     at += length;
   }

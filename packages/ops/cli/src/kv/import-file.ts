@@ -7,6 +7,7 @@ import type { Holdfast } from "@holdfast/client";
 import type { GlobalOptions } from "../global-options.ts";
 import {
   type ConditionalPut,
+  transactionLength,
   transactionsOf,
   writeIfUnchanged,
   writeTransaction,
@@ -43,11 +44,13 @@ interface LeftOut {
 }
 
 const CHUNK_BYTES = 512 * 1024;
-/**
- * The number of keys in flight. With `--if-absent` each key is an operation, and all must pass a
- * rate limit within one timeout.
- */
+/** The number of keys in flight. With `--if-absent` each key is a request of its own. */
 const ROUND_KEYS_MAX = { overwriting: 2048, ifAbsent: 128 };
+/**
+ * All requests of a round must pass a rate limit within one timeout. So the first round has one
+ * key, and the next one has twice as many if it took less than this, in ms. Otherwise it has half.
+ */
+const FAST_ROUND_MS = 500;
 
 /** Validates a whole key export, and then writes its keys. `-` is standard input. */
 export async function importFile(
@@ -142,6 +145,7 @@ async function writeRecords(
 ): Promise<LeftOut> {
   const bar = keyProgress(terminal, "importing");
   const roundKeysMax = ROUND_KEYS_MAX[ifAbsent === true ? "ifAbsent" : "overwriting"];
+  let roundKeys = 1;
   let [written, line, existing, expired] = [0, 0, 0, 0];
   const send = async (transaction: readonly ConditionalPut[]): Promise<number> => {
     if (ifAbsent === true) {
@@ -159,10 +163,14 @@ async function writeRecords(
       const live = puts.filter((put) => !hasExpired(put));
       expired += puts.length - live.length;
       // The transactions of a round run in any order. It has no key twice, so the last line wins.
-      for (const round of transactionsOf(live, roundKeysMax)) {
+      while (live.length > 0) {
+        const round = live.splice(0, transactionLength(live, roundKeys));
+        const startedAt = performance.now();
         const sent = Array.from(transactionsOf(round), send);
         await Promise.allSettled(sent);
         for (const lastLine of sent) line = await lastLine;
+        const factor = performance.now() - startedAt < FAST_ROUND_MS ? 2 : 1 / 2;
+        roundKeys = Math.min(roundKeysMax, Math.ceil(roundKeys * factor));
       }
     }
     return { existing, expired };
