@@ -136,14 +136,22 @@ const IN_FLIGHT = ["put", "get"].flatMap((call) =>
   withTarget(1, sized(`${call}-256`, `256 ${call}s in flight`, POINT_SIZES, { ...BUSY, call })),
 );
 
-const FEATURES = Object.entries({
-  ttl: ["putWithTtl", "256 puts with a TTL in flight"],
-  add: ["add", "256 adds to one counter in flight"],
-  update: ["update", "256 updates of a collection in flight"],
-  lease: ["lease", "256 leases in flight, each granted and revoked"],
-} as const).flatMap(([name, [call, title]]) =>
-  sized(name, title, POINT_SIZES, { groups: ["features"], callers: 256, call, plain: "put" }),
-);
+const FEATURE = { groups: ["features"], callers: 256, plain: "put" } as const;
+const FEATURES: readonly Case[] = [
+  ...sized("ttl", "256 puts with a TTL in flight", POINT_SIZES, { ...FEATURE, call: "putWithTtl" }),
+  ...sized("update", "256 updates of a collection in flight", POINT_SIZES, {
+    ...FEATURE,
+    call: "update",
+  }),
+  { ...FEATURE, name: "add", title: "256 adds to one counter in flight", call: "add", keys: 1 },
+  {
+    ...FEATURE,
+    name: "lease",
+    title: "256 leases in flight, each granted and revoked",
+    call: "lease",
+    keys: 5_000,
+  },
+];
 
 const GATEWAY = { groups: ["json"], via: "gateway", callers: 32, peers: ["etcd"] } as const;
 const JSON_CALLS = [

@@ -127,10 +127,10 @@ export const CLIENTS = {
     };
   },
 
-  async etcd({ addresses: hosts }) {
+  async etcd({ addresses: hosts, isRunning }) {
     const { Etcd3, Range } = libraryIn(import.meta.dirname, "etcd3");
     const store = new Etcd3({ hosts });
-    await store.get("ready");
+    if (!isRunning) await store.get("ready");
     return {
       put: (key, value) => store.put(key).value(value).exec(),
       async putAll(keys, value) {
@@ -185,6 +185,7 @@ export const CLIENTS = {
     const store = libraryIn(directory, "node-zookeeper-client").createClient(addresses.join());
     await new Promise((resolve) => store.once("connected", resolve).connect());
     const call = (method, ...args) => promisify(store[method]).apply(store, args);
+    const created = new Set();
     const read = (key) =>
       new Promise((resolve, reject) =>
         store.getData(`/${key}`, (error, data, stat) =>
@@ -192,11 +193,11 @@ export const CLIENTS = {
         ),
       );
     return {
-      // The library takes version 0 for "any version", so a key is also written after its creation.
-      put: (key, value) =>
-        call("create", `/${key}`)
-          .catch(() => undefined)
-          .then(() => call("setData", `/${key}`, Buffer.from(value))),
+      put(key, value) {
+        const method = created.has(key) ? "setData" : "create";
+        created.add(key);
+        return call(method, `/${key}`, Buffer.from(value));
+      },
       get: async (key) => `${(await read(key)).data}`,
       take: (key, order) =>
         untilSwapped(async () => {

@@ -16,7 +16,8 @@ async function connect(kind, isDistant) {
   const addresses = isDistant ? store.distant : store.addresses;
   for (const startedAt = performance.now(); ; await pause(500)) {
     try {
-      return await CLIENTS[kind]({ ...store, addresses, isDistant });
+      const isRunning = connected.get(`${kind} false`)?.length > 0;
+      return await CLIENTS[kind]({ ...store, addresses, isDistant, isRunning });
     } catch (error) {
       if (performance.now() - startedAt > STARTS_WITHIN_MS) throw error;
     }

@@ -44,13 +44,34 @@ export async function measureNode(flags: BenchFlags): Promise<readonly Row[]> {
     const contenders = contendersOf(one, rounds, flags);
     await loads.prepare(one, contenders);
     for (const contender of contenders) await warmUp(loads, one, contender);
-    for (let round = 0; round < rounds; round++)
-      for (const { store, workload, turns } of contenders)
-        turns.push(await loads.run(store, workload));
+    await takeTurns(loads, one, contenders, rounds);
     show(`measured in ${Math.round((performance.now() - startedAt) / 1000)} s: ${one.title}`);
     rows.push(...rowsOf(one, contenders));
   }
   return rows;
+}
+
+async function takeTurns(
+  loads: Loads,
+  one: Case,
+  contenders: readonly Contender[],
+  rounds: number,
+): Promise<void> {
+  for (let round = 0; round < rounds; round++)
+    for (const { store, workload, turns } of round % 2 ? contenders.toReversed() : contenders)
+      turns.push(await loads.run(store, workload));
+  if (one.coldCalls !== undefined)
+    for (const { turns } of contenders) turns.push(joined(turns.splice(0)));
+}
+
+/** Joins turns with equal numbers of calls. Their median would leave out the coldest one. */
+function joined(turns: readonly Turn[]): Turn {
+  const rate = turns.length / turns.reduce((sum, turn) => sum + 1 / turn.rate, 0);
+  return { rate, failed: failures(turns), share: 1 };
+}
+
+function failures(turns: readonly Turn[]): number {
+  return turns.reduce((sum, { failed }) => sum + failed, 0);
 }
 
 async function warmUp(loads: Loads, one: Case, { store, workload }: Contender): Promise<void> {
@@ -92,7 +113,6 @@ function contendersOf(one: Case, rounds: number, flags: BenchFlags): readonly Co
 function rowsOf(one: Case, contenders: readonly Contender[]): readonly Row[] {
   const { title, unit, keys, speedup, applications = 1 } = one;
   const own = contenders.find(({ name }) => name === "holdfast")?.turns ?? [];
-  const failures = (some: readonly Turn[]) => some.reduce((sum, { failed }) => sum + failed, 0);
   const figure = ({ rate }: Turn) => (unit === "ms" ? 1000 / rate : rate * (unit ? keys : 1));
   const targetOf = (times: number) => (unit === "ms" ? { atMost: 1 / times } : { atLeast: times });
   const rows = contenders

@@ -6,6 +6,10 @@ const CALLERS = 64;
 const STOCK = 1_000_000_000;
 /** Some stores read from a replica that may lag. */
 const CATCH_UP_MS = 200;
+/**
+ * A first list waits this long for the background work of its writes, which the peers have done.
+ */
+const SETTLE_MS = 3000;
 /** Fewer than the default limit of 128 operations. */
 const PUTS_PER_TRANSACTION = 100;
 const TRANSACTIONS_IN_FLIGHT = 16;
@@ -46,6 +50,7 @@ async function fill(client, count) {
 async function existingKeys({ keys: count, isFirst }, client) {
   const own = filled.getOrInsert(client, new Map());
   if (isFirst || !own.has(count)) own.set(count, await fill(client, count));
+  if (isFirst) await pause(SETTLE_MS);
   return own.get(count);
 }
 
@@ -64,7 +69,9 @@ function argumentsOf(call, keys) {
 
 async function onStock({ call, keys: count, valueBytes = 0 }, { usual }) {
   const keys = Array.from({ length: count }, (_, at) => `stock.${at}`);
-  await forAll(keys, (key) => usual.put(key, `${STOCK}`.padEnd(valueBytes)));
+  const stock = () => forAll(keys, (key) => usual.put(key, `${STOCK}`.padEnd(valueBytes)));
+  // Twice, because ZooKeeper's library takes the version of a new key for "any version".
+  await stock().then(stock);
   await pause(CATCH_UP_MS);
   const check = async (done, failed) => {
     await pause(CATCH_UP_MS);
