@@ -1,4 +1,4 @@
-# Two regions on this machine. The east votes, and the west has a copy of every keyspace (docs/guides/regions.md).
+# Two regions on this machine. The east votes, and the west has a copy of every keyspace (docs/guides/maintain.md#use-two-regions).
 cluster: two-regions
 nodes:
   - {

@@ -37,7 +37,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The cluster will lose quorum if one more voter fails.
-          next: "Start or replace the missing nodes now: docs/guides/members.md#replace-a-node."
+          next: "Start or replace the missing nodes now: docs/guides/maintain.md#replace-a-node."
 
       - alert: HoldfastNodeDown
         expr: holdfast:member_up == 0
@@ -228,7 +228,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Standby {{ $labels.instance }} lags by more than 10 s. A recovery from it would lose those writes."
-          next: "Check its link and its disk: docs/guides/regions.md#set-up."
+          next: "Check its link and its disk: docs/guides/maintain.md#use-two-regions."
 
       - alert: HoldfastKeyspaceQuotaNearlyUsed
         expr: >-

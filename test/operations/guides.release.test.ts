@@ -50,16 +50,16 @@ function writeNodes(nodes: readonly NodeConfig[]): Promise<void> {
 describe("three nodes", { timeout: 180_000 }, () => {
   shareCluster();
 
-  test("restart.md: one node stops, and reads new settings", async () => {
-    await underLoad(() => guided.follow("restart.md", "Stop one node"));
+  test("maintain.md: one node stops, and reads new settings", async () => {
+    await underLoad(() => guided.follow("maintain.md", "Stop one node"));
     await appendFile(guided.cluster.configPath, "logLevel: info\n");
-    await guided.follow("restart.md", "Change settings");
+    await guided.follow("maintain.md", "Change settings");
     await guided.cluster.node("n1").untilLogged({ code: "configuration-reloaded" });
   });
 
   test.each([
-    ["restart.md", "Restart all nodes"],
-    ["upgrade.md", "Upgrade a cluster"],
+    ["maintain.md", "Restart all nodes"],
+    ["maintain.md", "Upgrade a cluster"],
   ])("%s: all nodes restart", async (guide, heading) => {
     const before = guided.cluster.nodes.map(({ pid }) => pid);
     const instead = { "npm install": async () => undefined };
@@ -69,11 +69,11 @@ describe("three nodes", { timeout: 180_000 }, () => {
     expect(guided.cluster.nodes.filter(({ pid }) => before.includes(pid))).toEqual([]);
   });
 
-  test("members.md: a replaced node votes in all keyspaces when the guide ends", async () => {
+  test("maintain.md: a replaced node votes in all keyspaces when the guide ends", async () => {
     await guided.cluster.kill("n2");
     await guided.cluster.node("n2").wipe();
 
-    expect(await guided.follow("members.md", "Replace a node")).toContain("AGREE");
+    expect(await guided.follow("maintain.md", "Replace a node")).toContain("AGREE");
 
     await guided.cluster.kill("n3");
     await guided.expectData();
@@ -81,11 +81,11 @@ describe("three nodes", { timeout: 180_000 }, () => {
     await guided.untilReady("n3");
   });
 
-  test("members.md: the cluster grows to five nodes, and shrinks to three others", async () => {
+  test("maintain.md: the cluster grows to five nodes, and shrinks to three others", async () => {
     const { cluster } = guided;
     await underLoad(async () => {
       for (const node of [await cluster.addNode(), await cluster.addNode()]) await node.start();
-      const grown = await guided.follow("members.md", "Change the members");
+      const grown = await guided.follow("maintain.md", "Change the members");
       // The dry run has changed nothing, so both commands print the same plan.
       expect(grown.match(/^ +1\. .*\bn4\b/gm)).toHaveLength(2);
       expect(await voterNames(cluster)).toEqual(["n1", "n2", "n3", "n4", "n5"]);
@@ -94,7 +94,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
       await guided.operate("member", "move-leader", "n3");
       await writeNodes(cluster.config.nodes.filter(({ id }) => id !== "n2" && id !== "n3"));
       const replace = { apply: "apply --endpoints 10.0.0.3:2379" };
-      expect(await guided.follow("members.md", "Change the members", { replace })).toContain(
+      expect(await guided.follow("maintain.md", "Change the members", { replace })).toContain(
         "n2, n3",
       );
       for (const id of ["n2", "n3"]) await cluster.dropNode(cluster.node(id));
@@ -129,7 +129,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
     expect(await guided.follow("keyspaces.md", "Check health")).toMatch(/blog +healthy/);
   });
 
-  test("members.md: a machine joins", async () => {
+  test("maintain.md: a machine joins", async () => {
     const { cluster } = guided;
     const node = await cluster.addNode();
     const joinUntilVoter = async (command: string) => {
@@ -137,7 +137,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
       await untilVoter(cluster, node);
     };
 
-    await guided.follow("members.md", "Add a machine", {
+    await guided.follow("maintain.md", "Add a machine", {
       replace: { n4: node.id, "10.0.0.4:2379": node.client, "10.0.0.4:2380": node.peer },
       instead: { "holdfast member join": joinUntilVoter },
     });
@@ -146,7 +146,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
   });
 });
 
-describe("regions.md", { timeout: 180_000 }, () => {
+describe("maintain.md: two regions", { timeout: 180_000 }, () => {
   const [east, west] = [
     ["n1", "n2", "n3"],
     ["n4", "n5", "n6"],
@@ -154,7 +154,9 @@ describe("regions.md", { timeout: 180_000 }, () => {
   // Six nodes share this machine.
   shareCluster({ regions: east.map(() => "east"), electionTimeoutMs: 3000, heartbeatMs: 300 });
   const follow = (heading: string) =>
-    guided.follow("regions.md", heading, { replace: { "holdfast ": "holdfast --timeout 30000 " } });
+    guided.follow("maintain.md", heading, {
+      replace: { "holdfast ": "holdfast --timeout 30000 " },
+    });
   const lag = async () =>
     (await guided.cluster.node("n4").metrics()).get("holdfast_standby_lag_seconds");
   const writeVoters = (voters: readonly string[]) =>
@@ -193,7 +195,7 @@ describe("regions.md", { timeout: 180_000 }, () => {
       await expect.poll(ask, POLL).toMatchObject({ status: 200 });
     }
 
-    const status = await follow("Set up");
+    const status = await follow("Use two regions");
 
     expect(status).toContain("HEALTHY");
     expect(status.match(/west +standby .* \(\d+\.\d s\)/g)).toHaveLength(3);

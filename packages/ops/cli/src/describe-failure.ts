@@ -22,7 +22,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "make the files readable by the user running this command; run holdfast cluster cert to create missing ones: docs/guides/tls.md#certificates",
   PORT_TAKEN: "stop that process, or choose other ports in your own cluster file: holdfast up FILE",
   DIRECTORY_IN_USE: "stop that process, or choose another directory for this node",
-  EARLIER_BUILD: "see docs/guides/upgrade.md",
+  EARLIER_BUILD: "see docs/guides/maintain.md#upgrade",
   NODE_FAILED: "see its log above for the cause",
   STOP_UNFINISHED: "restart the node: no acknowledged writes were lost",
   TIMEOUT: "run holdfast status to see which nodes are up, or increase --timeout",

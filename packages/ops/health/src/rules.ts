@@ -177,7 +177,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
         : "";
     const start =
       diskNeededBy.length === 0
-        ? "start the node; if its machine is lost: docs/guides/members.md#replace-a-node"
+        ? "start the node; if its machine is lost: docs/guides/maintain.md#replace-a-node"
         : `start the node with its directory, which may hold the only copy of writes to ${diskNeededBy.join(", ")}; if it is lost: docs/guides/recover.md#lost-quorum`;
     const next = ifSilent + start;
     return [{ code: "node-down", severity: "error", problem: `${shown} is down`, cause, next }];
@@ -214,7 +214,7 @@ function snapshotsTooLarge({ view }: Observation): readonly Finding[] {
       severity: "error",
       problem: `the snapshot of keyspace ${keyspace} does not fit on the disk of ${receiver}`,
       cause: `${transferText(progress)}, including the working room`,
-      next: `add or free disk space on ${receiver}, or delete keys and run holdfast cluster compact: docs/guides/members.md#a-snapshot-does-not-fit`,
+      next: `add or free disk space on ${receiver}, or delete keys and run holdfast cluster compact: docs/guides/maintain.md#a-snapshot-does-not-fit`,
     }));
 }
 
@@ -312,7 +312,7 @@ function versions({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the nodes are running different versions",
       cause: builds.map(({ name, build }) => `${name}: ${build}`).join(", "),
-      next: "finish the upgrade: docs/guides/upgrade.md",
+      next: "finish the upgrade: docs/guides/maintain.md#upgrade",
     },
   ];
 }
@@ -323,7 +323,7 @@ function layout({ view }: Observation): readonly Finding[] {
     severity: "warning",
     problem: "fault tolerance is suboptimal",
     cause: warning,
-    next: "run holdfast cluster tolerance to see what can fail; docs/guides/members.md#add-a-machine",
+    next: "run holdfast cluster tolerance to see what can fail; docs/guides/maintain.md#add-a-machine",
   }));
 }
 
