@@ -138,7 +138,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The {{ $labels.port }} certificate on {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.'
-          next: "Replace the files. The node reloads them without a restart: docs/guides/tls.md#rotate-certificates."
+          next: "Replace the files. The node reloads them without a restart: docs/guides/security.md#rotate-certificates."
 
       - alert: HoldfastAuditLinesLost
         expr: increase(holdfast_audit_lost_lines_total{job="holdfast"}[10m]) > 0 or holdfast_audit_failing{job="holdfast"} == 1

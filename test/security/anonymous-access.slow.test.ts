@@ -59,7 +59,7 @@ test("a client port beyond loopback serves nobody without authentication", LONG,
   const put = await holdfast(["put", "a", "1", "--endpoints", client, "--timeout=30000"]);
   expect(shown(put.stderr)).toMatchInlineSnapshot(`
     "error NOT_AUTHENTICATED: ADDRESS: this node serves no clients, because other machines can reach it and authentication is off: set HOLDFAST_ROOT_PASSWORD or tls.client.clientCertAuth; to admit everyone, set allowAnonymous: [clients]
-      next: log in with --user NAME, or with HOLDFAST_USER and HOLDFAST_PASSWORD; see docs/guides/users.md#log-in"
+      next: log in with --user NAME, or with HOLDFAST_USER and HOLDFAST_PASSWORD; see docs/guides/security.md#log-in"
   `);
   for (const path of ["kv/range", "auth/user/add", "maintenance/snapshot"]) {
     const response = await fetch(`http://${client}/v3/${path}`, { method: "POST", body: "{}" });

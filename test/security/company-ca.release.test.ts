@@ -61,7 +61,7 @@ test("join adds no member whose host the certificates lack", async () => {
   expect(stderr.replaceAll(certificates.directory, "DIR")).toMatchInlineSnapshot(`
     "error CERTIFICATE: tls.client: the certificate does not contain the advertised host 127.0.0.5
       tls.peer: the certificate does not contain the advertised host 127.0.0.5
-      next: make the files readable by the user running this command; run holdfast cluster cert to create missing ones: docs/guides/tls.md#certificates
+      next: make the files readable by the user running this command; run holdfast cluster cert to create missing ones: docs/guides/security.md#certificates
     "
   `);
   expect(code).not.toBe(0);

@@ -19,7 +19,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   CONFIG_INVALID:
     "correct the configuration; docs/reference/configuration.md describes every field",
   CERTIFICATE:
-    "make the files readable by the user running this command; run holdfast cluster cert to create missing ones: docs/guides/tls.md#certificates",
+    "make the files readable by the user running this command; run holdfast cluster cert to create missing ones: docs/guides/security.md#certificates",
   PORT_TAKEN: "stop that process, or choose other ports in your own cluster file: holdfast up FILE",
   DIRECTORY_IN_USE: "stop that process, or choose another directory for this node",
   EARLIER_BUILD: "see docs/guides/maintain.md#upgrade",
@@ -33,7 +33,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   UNAVAILABLE:
     "check that the cluster is running (start one with holdfast up), and set its addresses with --endpoints or HOLDFAST_ENDPOINTS",
   NOT_AUTHENTICATED:
-    "log in with --user NAME, or with HOLDFAST_USER and HOLDFAST_PASSWORD; see docs/guides/users.md#log-in",
+    "log in with --user NAME, or with HOLDFAST_USER and HOLDFAST_PASSWORD; see docs/guides/security.md#log-in",
   PERMISSION_DENIED:
     "run holdfast user get NAME to see the roles of a user, and holdfast role get NAME to see their permissions",
   COMPACTED: "use a later revision, or omit --rev to read the latest",

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { resolveDocPaths } from "./locations.ts";
 
 test("the pages in a text can be opened from every directory", () => {
-  const text = "log in; see docs/guides/users.md#log-in";
+  const text = "log in; see docs/guides/security.md#log-in";
 
   const [, page = ""] = /see (.*)#log-in$/.exec(resolveDocPaths(text, "/")) ?? [];
 

@@ -75,7 +75,7 @@ function space({ name, status, after }: NodeObservation): readonly Finding[] {
 }
 
 const NEW_CERTIFICATES =
-  "replace the files; no restart is needed: docs/guides/tls.md#rotate-certificates";
+  "replace the files; no restart is needed: docs/guides/security.md#rotate-certificates";
 
 /** Returns the finding for a problem or a warning; `undefined` if another rule covers it. */
 function findingOf(name: string, reported: Problem): Omit<Finding, "cause"> | undefined {
@@ -109,7 +109,7 @@ function findingOf(name: string, reported: Problem): Omit<Finding, "cause"> | un
         code: "shared-ca",
         severity: "warning",
         problem: `a client of ${name} can impersonate a member`,
-        next: "use a separate peer CA, or list the allowed peer names: docs/guides/tls.md#peers",
+        next: "use a separate peer CA, or list the allowed peer names: docs/guides/security.md#peers",
       };
     case "dns-no-record":
     case "dns-timeout":
@@ -190,7 +190,7 @@ function audit({ name, after }: NodeObservation): readonly Finding[] {
         problem: `${name} cannot write its audit log`,
         cause:
           "the last write failed; entries are buffered in memory, and dropped when the buffer is full",
-        next: "see that node's log for the cause: docs/guides/audit.md",
+        next: "see that node's log for the cause: docs/guides/security.md#audit-log",
       },
     ];
   }
@@ -202,7 +202,7 @@ function audit({ name, after }: NodeObservation): readonly Finding[] {
       severity: "warning",
       problem: `the audit log of ${name} is incomplete`,
       cause: `${lost} lines have been dropped since the node started, because its disk is full or too slow`,
-      next: "docs/guides/audit.md",
+      next: "docs/guides/security.md#audit-log",
     },
   ];
 }

@@ -250,7 +250,7 @@ export interface TlsPorts {
   readonly peer?: PeerTlsConfig | undefined;
 }
 
-/** The audit log of each node (docs/guides/audit.md). */
+/** The audit log of each node (docs/guides/security.md#audit-log). */
 export interface AuditConfig {
   /** The path of the file, relative to the working directory. */
   readonly file: string;

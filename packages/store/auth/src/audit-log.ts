@@ -98,7 +98,7 @@ interface Entry {
 
 /**
  * Writes one line of JSON for each request, with the user, the keys and the result
- * (docs/guides/audit.md).
+ * (docs/guides/security.md#audit-log).
  */
 export class AuditLog {
   readonly #node: string;
