@@ -9,7 +9,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: No reachable node has a leader, so writes and linearizable reads fail.
-          next: "`holdfast status` shows which nodes are down. Start them, or see docs/guides/recover.md#lost-quorum."
+          next: "`holdfast status` shows which nodes are down. Start them, or see docs/guides/troubleshoot.md#lost-quorum."
 
       - alert: HoldfastWritesRefused
         expr: holdfast_degradation_level{job="holdfast"} >= 3 unless holdfast_default_failed == 1
@@ -17,7 +17,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} rejects writes."
-          next: "`holdfast status` shows the cause: a full disk, an alarm or quorum loss. See docs/guides/recover.md#alarms."
+          next: "`holdfast status` shows the cause: a full disk, an alarm or quorum loss. See docs/guides/troubleshoot.md#alarms."
 
       # A node keeps its ports open for named keyspaces while its default replica has failed.
       - record: holdfast:member_up
@@ -113,7 +113,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} will reject writes within a day if its disk continues to fill at this rate."
-          next: "Free disk space, or compact old revisions: docs/guides/recover.md#alarms."
+          next: "Free disk space, or compact old revisions: docs/guides/troubleshoot.md#alarms."
 
       - alert: HoldfastQuotaNearlyUsed
         expr: >-

@@ -23,6 +23,9 @@ const IN_A_PACKAGE = /\/(src|test)(\/|$)/;
 /** What the build and the benchmark write. */
 const OUTPUT = /(^|\/)(node_modules|dist|bundle|generated|tables\.md)(\/|$)/;
 
+const FAILURES_PAGE = "docs/guides/troubleshoot.md";
+const failureRows = new Set(rowsOf(FAILURES_PAGE, "failure"));
+
 const files = repositoryFiles()
   .filter((path) => /\.(tsx?|mjs|md|proto|txt|yaml|sh|service)$/.test(path))
   .filter((path) => !/(^|\/)(generated|golden|vectors)\//.test(path));
@@ -63,7 +66,7 @@ function problemsOf(path, line) {
       "docs/design/testing.md has no invariant",
     ),
     ...(path.endsWith(".md") ? brokenSpans(path, line) : brokenPaths(line)),
-    ...(path === "docs/reference/failures.md" ? missingTest(path, line) : []),
+    ...(path === FAILURES_PAGE && failureRows.has(line) ? missingTest(path, line) : []),
   ];
 }
 
@@ -95,7 +98,6 @@ function resolves(target) {
  * `[test](FILE "PART OF ITS TITLE")`.
  */
 function missingTest(path, line) {
-  if (!line.startsWith("| ") || /^\| (failure|---) \|/.test(line)) return [];
   const [, target, title] = /\]\((\S+\.test\.ts) "([^"]+)"\) \|$/.exec(line) ?? [];
   if (target === undefined) return ["the row names no test"];
   const file = join(root, dirname(path), target);
@@ -157,6 +159,15 @@ function matchesEntry(page, pattern) {
     const expression = new RegExp(`^${source}$`);
     return entries.some((entry) => expression.test(entry));
   });
+}
+
+/** Returns the rows of the table whose first column has this title. */
+function rowsOf(page, title) {
+  const table = readFileSync(join(root, page), "utf8")
+    .split("\n\n")
+    .find((block) => block.startsWith(`| ${title} |`));
+  if (table === undefined) throw new Error(`${page} has no table with the column "${title}"`);
+  return table.trim().split("\n").slice(2);
 }
 
 /** Returns the ids that a page defines. "I3–I5" includes I4. */

@@ -100,7 +100,7 @@ test(
       "--yes",
     );
     const since = performance.now();
-    const output = await guided.follow("recover.md", "Lost quorum");
+    const output = await guided.follow("troubleshoot.md", "Lost quorum");
     await guided.expectData(["default", ...surviving]);
     reportFigure("seconds to plan, recover and write", (performance.now() - since) / 1000, {
       below: 30,
@@ -128,7 +128,7 @@ test(
     expect(
       /^.*#nodes-that-return.*/m.exec((await guided.probe("n5")).text)?.[0],
     ).toMatchInlineSnapshot(
-      `"[-]data_corruption failed: this node is not serving any keyspace, because its cluster was recovered without it. Keep its directory: it may hold writes that the cluster is missing. See docs/guides/recover.md#nodes-that-return"`,
+      `"[-]data_corruption failed: this node is not serving any keyspace, because its cluster was recovered without it. Keep its directory: it may hold writes that the cluster is missing. See docs/guides/troubleshoot.md#nodes-that-return"`,
     );
     await guided.expectData(["default", ...surviving]);
   },

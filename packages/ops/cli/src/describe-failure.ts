@@ -66,7 +66,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   NO_SPACE:
     "run holdfast status to see whether the quota, a disk or memory is exhausted; reads and deletions still work",
   CORRUPT:
-    "keep all data directories, and compare the members with holdfast cluster hash: docs/guides/recover.md#alarms",
+    "keep all data directories, and compare the members with holdfast cluster hash: docs/guides/troubleshoot.md#alarms",
   CHANGE_IN_PROGRESS:
     "run holdfast member list to see the change in progress; retry when it completes",
   MEMBER_NAME_TAKEN: "choose another name, or remove that member first",

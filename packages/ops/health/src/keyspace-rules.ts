@@ -38,7 +38,7 @@ function replicas({ name, health, members }: KeyspaceDescription): Finding | und
     severity: health === "unavailable" ? "error" : "warning",
     problem: `keyspace ${name} ${what[health]}`,
     cause: states.join("; "),
-    next: "start the members that are down; run holdfast cluster heal explain to see healing progress; if they are permanently lost: docs/guides/recover.md#lost-quorum",
+    next: "start the members that are down; run holdfast cluster heal explain to see healing progress; if they are permanently lost: docs/guides/troubleshoot.md#lost-quorum",
   };
 }
 
@@ -61,7 +61,7 @@ function alarms({ name, alarms: active }: KeyspaceDescription): Finding | undefi
     severity: "error",
     problem: `keyspace ${name} is rejecting ${active.includes("CORRUPT") ? "writes" : "puts"}`,
     cause: `alarm ${active.join(" and ")} is active`,
-    next: `holdfast status --keyspace ${name}, then docs/guides/recover.md#alarms`,
+    next: `holdfast status --keyspace ${name}, then docs/guides/troubleshoot.md#alarms`,
   };
 }
 

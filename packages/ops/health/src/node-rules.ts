@@ -50,7 +50,7 @@ function space({ name, status, after }: NodeObservation): readonly Finding[] {
   const isFull = reported !== undefined || after.get("holdfast_disk_short") === 1;
   if (!isFull && !(free < reserve + LOW_BYTES)) return [];
   const next =
-    "add or free disk space on that machine, outside the data directory: docs/guides/recover.md#alarms";
+    "add or free disk space on that machine, outside the data directory: docs/guides/troubleshoot.md#alarms";
   const cause =
     reported !== undefined && Number.isNaN(free)
       ? reported.reason
@@ -176,7 +176,7 @@ function overloadOf(name: string, level: number): readonly Finding[] {
       severity: "warning",
       problem: `${name} is overloaded`,
       cause: `it is rejecting ${level === 1 ? "background-priority requests" : "requests"}`,
-      next: "docs/guides/overload.md",
+      next: "docs/guides/troubleshoot.md#overload",
     },
   ];
 }

@@ -46,11 +46,14 @@ export function findingsOf(observation: Observation): readonly Finding[] {
 }
 
 const VERDICTS: Partial<Record<Condition, readonly [code: string, next: string]>> = {
-  "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/guides/recover.md#lost-quorum"],
+  "NO QUORUM": [
+    "no-quorum",
+    "start the nodes that are down: docs/guides/troubleshoot.md#lost-quorum",
+  ],
   "NO LEADER": ["no-leader", "rerun the command; run holdfast cluster events to see the elections"],
   "NO SPACE": [
     "disks-full",
-    "delete keys, or free disk space on these nodes: docs/guides/recover.md#alarms",
+    "delete keys, or free disk space on these nodes: docs/guides/troubleshoot.md#alarms",
   ],
   UNREACHABLE: ["unreachable", "check --endpoints, the network, and that the nodes are running"],
 };
@@ -84,7 +87,7 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
       cause: isCorrupt
         ? `the data on ${member} has diverged from the other members`
         : (reason ?? `${member} is out of quota or disk space, or a client raised the alarm`),
-      next: `holdfast ${isCorrupt ? "cluster hash" : "status"}, then docs/guides/recover.md#alarms`,
+      next: `holdfast ${isCorrupt ? "cluster hash" : "status"}, then docs/guides/troubleshoot.md#alarms`,
     };
   });
 }
@@ -178,7 +181,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
     const start =
       diskNeededBy.length === 0
         ? "start the node; if its machine is lost: docs/guides/maintain.md#replace-a-node"
-        : `start the node with its directory, which may hold the only copy of writes to ${diskNeededBy.join(", ")}; if it is lost: docs/guides/recover.md#lost-quorum`;
+        : `start the node with its directory, which may hold the only copy of writes to ${diskNeededBy.join(", ")}; if it is lost: docs/guides/troubleshoot.md#lost-quorum`;
     const next = ifSilent + start;
     return [{ code: "node-down", severity: "error", problem: `${shown} is down`, cause, next }];
   });
@@ -423,7 +426,7 @@ function deletedFiles({ events }: Observation): readonly Finding[] {
     severity: "warning",
     problem: `another process deleted a value file on ${node}`,
     cause: `${time}: ${text}`,
-    next: "exclude the data directory from cleanup jobs: docs/guides/recover.md#corrupted-data",
+    next: "exclude the data directory from cleanup jobs: docs/guides/troubleshoot.md#corrupted-data",
   }));
 }
 
@@ -443,7 +446,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the quota is nearly exhausted",
       cause: shares.join(", "),
-      next: "run holdfast cluster compact, delete keys, or raise limits.quotaBytes: docs/guides/recover.md#alarms",
+      next: "run holdfast cluster compact, delete keys, or raise limits.quotaBytes: docs/guides/troubleshoot.md#alarms",
     },
   ];
 }
@@ -461,7 +464,7 @@ function forcedCompactions({ nodes }: Observation): readonly Finding[] {
     severity: "warning",
     problem: `keyspace ${compaction.keyspace} has less history than configured`,
     cause: problemText(compaction),
-    next: "free up space, or lower compaction.retention; the next compaction, such as holdfast cluster compact, clears this finding: docs/guides/recover.md#alarms",
+    next: "free up space, or lower compaction.retention; the next compaction, such as holdfast cluster compact, clears this finding: docs/guides/troubleshoot.md#alarms",
   }));
 }
 

@@ -49,7 +49,7 @@ const TEXTS: { readonly [Code in Problem["code"]]: (problem: ProblemOf<Code>) =>
     alarmOf(
       "CORRUPT",
       members,
-      "the members' data has diverged; run `holdfast cluster hash` to compare them, see docs/guides/recover.md#alarms",
+      "the members' data has diverged; run `holdfast cluster hash` to compare them, see docs/guides/troubleshoot.md#alarms",
     ),
   "certificate-expiry": ({ port, ca, daysLeft }) => {
     const what = ca === "" ? "the certificate" : `the CA "${ca}"`;

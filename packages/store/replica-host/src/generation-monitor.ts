@@ -58,7 +58,7 @@ export class GenerationMonitor {
       next === undefined || next.cluster === (this.#cluster ?? next.cluster)
         ? "recovered without it"
         : `restored as cluster ${hexId(next.cluster)}`;
-    return `this node is not serving any keyspace, because its cluster was ${how}. Keep its directory: it may hold writes that the cluster is missing. See docs/guides/recover.md#nodes-that-return`;
+    return `this node is not serving any keyspace, because its cluster was ${how}. Keep its directory: it may hold writes that the cluster is missing. See docs/guides/troubleshoot.md#nodes-that-return`;
   }
 
   /**

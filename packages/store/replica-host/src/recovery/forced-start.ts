@@ -40,7 +40,7 @@ export async function checkForcedStart(
   const { generation } = system;
   if (generation.successor !== undefined) {
     throw rejection(
-      `the cluster was recovered or restored without ${name}. See docs/guides/recover.md#nodes-that-return`,
+      `the cluster was recovered or restored without ${name}. See docs/guides/troubleshoot.md#nodes-that-return`,
     );
   }
   const hasGrown = members.some((one) => one.name !== name && !generation.isLost(one));
