@@ -30,7 +30,7 @@ test.for([[[]], [["--no-atomic"]]])(
     await store.put("cart/timed", "", { ttlSeconds: 6_000 });
     const { stderr } = await run(["del", "cart/", "--prefix", ...flags]);
     await store.put("cart/text", "newer");
-    const guide = await readFile(new URL("../../docs/guides/restore.md", import.meta.url), "utf8");
+    const guide = await readFile(new URL("../../docs/guides/backup.md", import.meta.url), "utf8");
     const commands = guide.match(/(?<=^holdfast )kv .*/gm) ?? [];
 
     for (const command of commands) {

@@ -42,7 +42,7 @@ async function restoreCluster(source: number, replace = {}): Promise<string> {
   }
   await rm(join(cluster.directory, "n1.old"), { recursive: true, force: true });
   const instead = { chown: skip, "systemctl enable": () => cluster.start() };
-  return follow("restore.md", "Restore a cluster", { blocks: [0, source, 4], instead, replace });
+  return follow("backup.md", "Restore a cluster", { blocks: [0, source, 4], instead, replace });
 }
 
 async function expectEverything(): Promise<void> {
@@ -107,8 +107,8 @@ test(
     const drop = (command: string) => guided.shell(command).then(expectAliceRejected);
     await guided.operate("del", "seed/1");
 
-    await follow("restore.md", "Restore some keys", { replace: { "cart/": "seed/" } });
-    await follow("restore.md", "Restore a keyspace", {
+    await follow("backup.md", "Restore some keys", { replace: { "cart/": "seed/" } });
+    await follow("backup.md", "Restore a keyspace", {
       instead: { "holdfast keyspace drop": drop },
     });
 
@@ -125,7 +125,7 @@ test(
   "a keyspace without replicas fails a save, and is replaced without deleting files",
   SLOW,
   async () => {
-    const replace = () => follow("restore.md", "A keyspace that has lost its quorum");
+    const replace = () => follow("backup.md", "A keyspace that has lost its quorum");
     await untilArchived();
     await expect(replace()).rejects.toThrow("KEYSPACE_EXISTS");
     const id = (await keyspaces().describe("shop")).id.toString(16);

@@ -12,7 +12,7 @@ export function backupFindings(observation: Observation): readonly Finding[] {
       severity: "error",
       problem: `keyspace ${name} is not restored`,
       cause: "it was omitted when this cluster was restored",
-      next: `docs/guides/restore.md#restore-a-keyspace, or holdfast keyspace forget ${name}`,
+      next: `docs/guides/backup.md#restore-a-keyspace, or holdfast keyspace forget ${name}`,
     }),
   );
   return [...missing, ...unsaved(observation)];

@@ -235,7 +235,7 @@ export class Recovery {
     const why = ["no surviving node has a replica of default", ...ofDefault.problems].join("; ");
     throw new RecoveryError(
       "NOT_RECOVERABLE",
-      `${why}. Keep the directories, and restore a backup: docs/guides/restore.md`,
+      `${why}. Keep the directories, and restore a backup: docs/guides/backup.md#restore-a-cluster`,
     );
   }
 
