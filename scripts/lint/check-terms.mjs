@@ -37,7 +37,7 @@ const EXCEPTIONS = [
   ],
   // Fault names. Users' scenario files contain them, and the simulator derives random streams from
   // them.
-  [/\bdamage\b|damaged-files|keyspaceDamage/g, /\/(chaos|sim)\/|\/inject-faults\.md$/],
+  [/\bdamage\b|damaged-files|keyspaceDamage/g, /\/(chaos|sim)\/|\/resilience\.md$/],
   // These are network ports.
   [/TlsPorts/g, EVERYWHERE],
 ];

@@ -518,7 +518,7 @@ function faults({ nodes }: Observation): readonly Finding[] {
       code: "faults-enabled",
       severity: "warning",
       problem: `clients can inject faults into ${namesOf(open)}`,
-      cause: "--enable-faults is only for tests: docs/guides/inject-faults.md",
+      cause: "--enable-faults is only for tests: docs/guides/resilience.md#inject-faults",
       next: "restart without this option; it is set by npm start, but not by holdfast up",
     },
   ];

@@ -90,7 +90,7 @@ const scenario: z.ZodType<Scenario> = z.strictObject({
 });
 
 /**
- * Reads a scenario file. `docs/guides/inject-faults.md` describes its fields.
+ * Reads a scenario file. `docs/guides/resilience.md#inject-faults` describes its fields.
  *
  * @throws ConfigError with all problems
  */

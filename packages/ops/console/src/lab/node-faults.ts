@@ -8,7 +8,7 @@ import { get, RequestFailure, send } from "../requests.ts";
 export const FAULT_MS = 60_000;
 const RESPONSE_MS = 1_000;
 
-/** The faults that a node injects into itself (docs/guides/inject-faults.md). */
+/** The faults that a node injects into itself (docs/guides/resilience.md#inject-faults). */
 export interface OwnFaults {
   readonly isCutOff: boolean;
   readonly isSlow: boolean;
