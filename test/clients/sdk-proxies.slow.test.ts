@@ -7,7 +7,7 @@ import { type Cluster, eventually, freePorts, Subprocess, startCluster } from "@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
 
-const GUIDE = await readFile(new URL("../../docs/guides/proxies.md", import.meta.url), "utf8");
+const GUIDE = await readFile(new URL("../../docs/guides/deploy.md", import.meta.url), "utf8");
 const [TCP = "", HAPROXY = "", NGINX = ""] = [
   ...GUIDE.matchAll(/^```(?:haproxy|nginx)\n(.*?)^```/gms),
 ].map(([, text]) => text);
