@@ -8,10 +8,11 @@ import { workerCluster } from "../support/shared-cluster.ts";
 
 const cluster = workerCluster();
 
-test("each example of docs/guides/scripts.md prints what its comments say", async () => {
+test("each example of a shell script prints what its comments say", async () => {
   await using directory = await temporaryDirectory();
-  const page = await readFile(new URL("../../docs/guides/scripts.md", import.meta.url), "utf8");
-  const script = (page.match(/(?<=```sh\n)[^`]+/g) ?? []).join("");
+  const page = await readFile(new URL("../../docs/guides/clients.md", import.meta.url), "utf8");
+  const [section = ""] = /^## Shell scripts\n.*/ms.exec(page) ?? [];
+  const script = (section.match(/(?<=```sh\n)[^`]+/g) ?? []).join("");
   const env = { ...process.env, HOLDFAST_ENDPOINTS: cluster().endpoints.join() };
   const prelude = `holdfast() { "${process.execPath}" "${COMMAND_PATH}" "$@"; }\n`;
 

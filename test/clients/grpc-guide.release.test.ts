@@ -12,7 +12,7 @@ import { requireTool } from "../support/require-tool.ts";
 import { holdfastProcess } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
-const GUIDE = readFileSync(new URL("../../docs/guides/grpc.md", import.meta.url), "utf8");
+const GUIDE = readFileSync(new URL("../../docs/guides/clients.md", import.meta.url), "utf8");
 const CHANGES = "PUT new\nPUT taken\nPUT leased\nDELETE \n";
 /** Long enough to download or compile a library. */
 const PATIENT = { timeout: 600_000 };

@@ -48,7 +48,7 @@ export interface RequestOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Calls a method of the JSON gateway (docs/reference/json-gateway.md). */
+/** Calls a method of the JSON gateway (docs/guides/clients.md#json-over-http). */
 export async function call<Answer>(
   path: string,
   request: object,
