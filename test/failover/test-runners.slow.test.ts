@@ -3,9 +3,10 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { runProgram } from "../embedded/run-program.ts";
 
-test("the first example of the failover guide runs as JavaScript", async () => {
-  const guide = await readFile(new URL("../../docs/guides/test-failover.md", import.meta.url));
-  const [, example = ""] = /```[jt]s\n(.*?)```/s.exec(guide.toString()) ?? [];
+test("the guide's example of a failover test runs as JavaScript", async () => {
+  const guide = await readFile(new URL("../../docs/guides/embed.md", import.meta.url));
+  const [, example = ""] =
+    /^## Test failover\n.*?```[jt]s\n(.*?)```/ms.exec(guide.toString()) ?? [];
 
   expect(await runProgram(example)).toBe("works\n");
 });

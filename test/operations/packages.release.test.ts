@@ -42,7 +42,6 @@ const PAGES = {
   readme: "README.md",
   tutorial: "docs/tutorial.md",
   embed: "docs/guides/embed.md",
-  failover: "docs/guides/test-failover.md",
   sdk: "packages/client/npm-readme.md",
 };
 

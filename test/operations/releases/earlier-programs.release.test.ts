@@ -22,9 +22,8 @@ const VITEST = fileURLToPath(new URL("../../../node_modules/vitest", import.meta
 const PAGES = [
   "README.md",
   "docs/tutorial.md",
-  "docs/guides/embed.md",
-  "docs/guides/keyspaces.md",
-  "docs/guides/test-failover.md",
+  // These are the names in the release, which may differ from today's.
+  ...["embed", "keyspaces", "test-failover"].map((name) => `docs/guides/${name}.md`),
   "packages/client/npm-readme.md",
 ];
 
