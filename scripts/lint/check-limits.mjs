@@ -1,43 +1,32 @@
-// Checks docs/reference/limits.md against the source: the named file must define each limit with
-// the documented default.
+// Checks docs/reference/limits.md against the source. Each row of a table of limits starts with
+// `[description](FILE "NAME")`, and that file must define the name with the documented default.
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { root } from "../source-files.mjs";
 
 const PAGE = "docs/reference/limits.md";
-const UNITS = { "": 1, B: 1, ms: 1, KiB: 1024, MiB: 1024 * 1024 };
+const UNITS = { "": 1, B: 1, ms: 1, s: 1000, KiB: 1024, MiB: 1024 * 1024 };
 
-const complaints = [];
-let file;
-let source = "";
-let limits = 0;
-for (const line of readFileSync(join(root, PAGE), "utf8").split("\n")) {
-  const [, name = "", value = ""] = line.split("|").map((cell) => cell.trim());
-  const path = /^\*\*`(.+)`\*\*$/.exec(name)?.[1];
-  if (line.startsWith("#")) file = undefined;
-  else if (path !== undefined) {
-    file = path;
-    source = existsSync(join(root, path)) ? readFileSync(join(root, path), "utf8") : "";
-    if (source === "") complaints.push(`${path} does not exist`);
-  } else if (file !== undefined && /^`\w+`$/.test(name)) {
-    limits += 1;
-    check(name.slice(1, -1), value);
-  }
-}
-if (limits === 0) complaints.push(`${PAGE} names no limit`);
+const rows = readFileSync(join(root, PAGE), "utf8")
+  .split("\n\n")
+  .filter((block) => block.startsWith("| limit | default |"))
+  .flatMap((table) => table.trim().split("\n").slice(2));
+const complaints = rows.length === 0 ? [`${PAGE} names no limit`] : rows.flatMap(complaintsOf);
 if (complaints.length > 0) {
   console.error(`check-limits: ${complaints.length} problems\n  ${complaints.join("\n  ")}`);
   process.exit(1);
 }
 
-function check(name, shown) {
+function complaintsOf(row) {
+  const [, limit = "", shown = ""] = row.split("|").map((cell) => cell.trim());
+  const [, target, name] = /\]\((\S+) "(\w+)"\)$/.exec(limit) ?? [];
+  if (target === undefined) return [`"${limit}" does not link to its definition`];
+  const file = join(dirname(PAGE), target);
+  if (!existsSync(join(root, file))) return [`${file} does not exist`];
+  const source = readFileSync(join(root, file), "utf8");
   const found = [...source.matchAll(assignmentOf(name))].map(([, value]) => evaluated(value));
-  const expected = shownValue(shown);
-  if (!found.includes(expected)) {
-    complaints.push(
-      `${file}: ${name} is ${found.join(", ") || "not defined"}, ${PAGE} says ${shown}`,
-    );
-  }
+  if (found.includes(shownValue(shown))) return [];
+  return [`${file}: ${name} is ${found.join(", ") || "not defined"}, ${PAGE} says ${shown}`];
 }
 
 /** Matches `name: 5 * MIB` in an object, or `const name: number = 5`. */
