@@ -59,7 +59,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
 
   test.each([
     ["maintain.md", "Restart all nodes"],
-    ["maintain.md", "Upgrade a cluster"],
+    ["maintain.md", "From the previous version"],
   ])("%s: all nodes restart", async (guide, heading) => {
     const before = guided.cluster.nodes.map(({ pid }) => pid);
     const instead = { "npm install": async () => undefined };
