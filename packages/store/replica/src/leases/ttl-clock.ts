@@ -92,8 +92,20 @@ export class TtlClock {
   #resume(wallMs: number): void {
     const { timeMs, offsetMs } = this.#byWallClock(wallMs);
     const before = this.#reading;
-    const continued = before === undefined ? 0 : before.lowMs + this.#ageMs(before);
+    const continued =
+      before === undefined ? 0 : before.lowMs + this.#ageMs(before) - this.#setBackMs(before);
     this.#set(this.#deps.clock.now(), Math.max(timeMs, continued), offsetMs);
+  }
+
+  /**
+   * A leader since that reading may have started behind it, because of a wrong wall clock. It has
+   * then logged a lower offset with its keys, which the reading's time would expire early.
+   */
+  #setBackMs({ term, offsetMs }: Reading): Millis {
+    const { core, state } = this.#deps;
+    const logged = state.machine.deadlines.clock;
+    if (logged === undefined || term >= core.term - 1) return 0;
+    return Math.max(0, offsetMs - logged.offsetMs);
   }
 
   /** Slewing corrects the drift of the monotonic clock, which adds up to minutes in a year. */
