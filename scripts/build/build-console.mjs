@@ -19,6 +19,7 @@ const ALWAYS_READ = [
   "scripts/build/build-console.mjs",
   "packages/ops/console/src/index.html",
   "packages/ops/console/src/styles.css",
+  "packages/ops/console/src/source.css",
   "packages/ops/console/src/lab/lab.css",
   "packages/ops/console/src/simulator/simulator.css",
   "packages/ops/console/src/pages/data.css",

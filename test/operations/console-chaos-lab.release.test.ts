@@ -71,6 +71,34 @@ test("in the simulator, a user kills the leader, and the link repeats it", async
   await Promise.all([page.close(), repeated.close()]);
 });
 
+test("the simulator plays no run for an invalid link", async (context) => {
+  requireTool("chromium", context);
+  const page = await open("simulator?seed=186&do=900-ki");
+
+  await page.getByText("This link is not valid").waitFor();
+
+  expect(await page.getByLabel("Timeline position").count()).toBe(0);
+  await page.getByRole("link", { name: "Start a new run" }).click();
+  await page.getByLabel("Timeline position").waitFor();
+  await page.close();
+});
+
+test("the chaos lab has its buttons if it opens while the serving node is paused", async (context) => {
+  requireTool("chromium", context);
+  const page = await open("chaos-lab");
+  const served = page.getByRole("article").filter({ hasText: "n1" });
+  await served.getByRole("button", { name: "Pause" }).click();
+
+  await page.getByRole("link", { name: "Topology" }).click();
+  await page.getByRole("heading", { name: "What happened" }).waitFor();
+  await page.getByRole("link", { name: "Chaos lab" }).click();
+
+  await served.getByRole("button", { name: "Bring it back" }).click();
+  await served.getByRole("button", { name: "Kill" }).waitFor();
+  await page.getByRole("heading", { name: /^Healthy/ }).waitFor();
+  await page.close();
+});
+
 test("in the chaos lab, the keyboard kills the leader and brings it back", async (context) => {
   requireTool("chromium", context);
   const page = await open("chaos-lab");

@@ -1,31 +1,28 @@
-import { connect } from "@holdfast/client";
-import { type NodeProcess, startCluster } from "@holdfast/testkit";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { NodeProcess } from "@holdfast/testkit";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
 import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
-import { openBrowser, openConsole } from "./open-browser.ts";
+import { answerDialog, duplicateTab, sharedBrowser } from "./open-browser.ts";
 
 const QUOTA_BYTES = 256 * 1024 * 1024;
 
 const cluster = sharedCluster(() =>
   isInstalled("chromium") ? { nodes: 1, limits: { quotaBytes: QUOTA_BYTES } } : undefined,
 );
-const errors: string[] = [];
-
-let browser: Browser | undefined;
-beforeAll(async () => {
-  if (isInstalled("chromium")) browser = await openBrowser();
-});
-afterAll(async () => {
-  await browser?.close();
-  expect(errors).toEqual([]);
-});
+const open = sharedBrowser();
 
 function openData(path: string): Promise<Page> {
-  if (browser === undefined) throw new Error("there is no browser");
   const [{ client }] = cluster().nodes as [NodeProcess];
-  return openConsole(browser, { client, path }, errors);
+  return open(client, path);
+}
+
+/** Opens the editor of a key, and types a new value. */
+async function startEditing(key: string, text: string): Promise<Page> {
+  const page = await openData(`data?key=${btoa(key)}`);
+  await page.getByRole("button", { name: "Edit" }).click();
+  await page.getByRole("textbox", { name: "Value" }).fill(text);
+  return page;
 }
 
 test("finds a key by its prefix, shows its history, and follows its changes", async (context) => {
@@ -45,27 +42,131 @@ test("finds a key by its prefix, shows its history, and follows its changes", as
   await page.locator("ins", { hasText: "7" }).waitFor();
   await store.delete("orders/1");
   await page.getByText("This key does not exist.").waitFor();
-  await page.close();
 });
 
-test("saves a value only if nobody has changed it meanwhile", async (context) => {
+test("Save never overwrites the change of someone else, however often it is pressed", async (context) => {
   requireTool("chromium", context);
   await using store = await cluster().connect();
   await store.put("limit", "1");
-  const page = await openData(`data?key=${btoa("limit")}`);
-  await page.getByRole("button", { name: "Edit" }).click();
-  await page.getByRole("textbox", { name: "Value" }).fill("2");
-
+  const page = await startEditing("limit", "2");
   await store.put("limit", "3");
   await page.locator("ins", { hasText: "3" }).waitFor();
-  await page.getByRole("button", { name: "Save" }).click();
 
-  await page.getByText("Not saved: the key has changed").waitFor();
+  for (let press = 0; press < 2; press++) {
+    const request = page.waitForResponse("**/v3/kv/*");
+    await page.getByRole("button", { name: "Save" }).press("Enter");
+    await request;
+    await page.getByText("Not saved: the key has changed").waitFor();
+  }
+
   expect((await store.get("limit"))?.text()).toBe("3");
-  await page.getByRole("button", { name: "Save" }).click();
-  await page.locator("pre.value", { hasText: "2" }).waitFor();
+  await page.locator(".conflict pre", { hasText: "3" }).waitFor();
+  await page.getByRole("button", { name: "Overwrite" }).click();
+  await page.getByRole("button", { name: "Edit" }).waitFor();
   expect((await store.get("limit"))?.text()).toBe("2");
-  await page.close();
+});
+
+test("a save without a response is unknown until the key shows it", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("lossy", "1");
+  const page = await startEditing("lossy", "2");
+  const save = page.getByRole("button", { name: "Save" });
+
+  await page.route("**/v3/kv/txn", (route) => route.abort());
+  await save.click();
+  await page.getByText("It is unknown whether the key was saved").waitFor();
+  await page.route("**/v3/kv/txn", (route) => route.fetch().then(() => route.abort()));
+  await save.click();
+
+  await page.getByRole("button", { name: "Edit" }).waitFor();
+  expect(await page.getByRole("alert").count()).toBe(0);
+  expect(await store.get("lossy")).toMatchObject({ version: 2 });
+});
+
+test("a draft is discarded only after a question", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("drafted", "old");
+  const page = await startEditing("drafted", "new");
+  const url = page.url();
+  const editor = page.getByRole("textbox", { name: "Value" });
+
+  for (const leave of [
+    () => page.getByRole("button", { name: "Cancel" }).click(),
+    () => page.getByRole("link", { name: "Close" }).click(),
+    () => page.getByRole("link", { name: "Topology" }).click(),
+    () => page.evaluate("location.reload()"),
+  ]) {
+    await answerDialog(page, "dismiss", leave);
+    await page.waitForURL(url);
+    expect(await editor.inputValue()).toBe("new");
+  }
+
+  await answerDialog(page, "accept", () => page.getByRole("link", { name: "Close" }).click());
+  await editor.waitFor({ state: "detached" });
+});
+
+test("deletes a key, also a binary one, only after a question", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("binary", Uint8Array.of(0, 0xff));
+  const page = await openData(`data?key=${btoa("binary")}`);
+  const remove = () => page.getByRole("button", { name: "Delete the key" }).click();
+
+  await answerDialog(page, "dismiss", remove);
+  expect(await store.get("binary")).toBeDefined();
+  await answerDialog(page, "accept", remove);
+
+  await page.getByText("This key does not exist.").waitFor();
+  expect(await store.get("binary")).toBeUndefined();
+});
+
+test("the history has the value that a compaction has kept, and short-lived ones", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("settled", "A");
+  await store.compact((await store.put("later", "")).revision);
+  const page = await openData(`data?key=${btoa("settled")}`);
+  const changes = () => page.locator(".history li > :not(small)").allTextContents();
+  await expect.poll(changes).toEqual(["A"]);
+
+  await store.put("settled", "B");
+  await store.delete("settled");
+  await expect.poll(changes).toEqual(["deleted", "AB", "A"]);
+  await store.put("settled", "C");
+  await store.delete("settled");
+
+  await expect.poll(changes).toEqual(["deleted", "C", "deleted", "AB", "A"]);
+});
+
+test("seven tabs show the same key", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("popular", "first");
+  let tab = await openData(`data?key=${btoa("popular")}`);
+
+  for (let count = 1; count < 7; count++) {
+    await tab.locator(".history li").waitFor();
+    tab = await duplicateTab(tab);
+  }
+
+  await store.put("popular", "last");
+  await tab.locator("pre.value", { hasText: "last" }).waitFor();
+});
+
+test("the URL has the open folders, and a mistyped key in it is reported", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("outer/inner/leaf", "");
+  const page = await openData("data?key=%25zz");
+  await page.getByText("This link is not valid").waitFor();
+  await page.getByRole("button", { name: "outer/" }).click();
+  await page.getByRole("button", { name: "inner/" }).click();
+
+  await page.reload();
+
+  await page.getByRole("link", { name: /^leaf / }).waitFor();
 });
 
 test("the keyboard keeps its place while a user edits a key", async (context) => {
@@ -88,7 +189,6 @@ test("the keyboard keeps its place while a user edits a key", async (context) =>
   await page.locator("pre.value", { hasText: "blue" }).waitFor();
   await page.getByRole("link", { name: "Close" }).press("Enter");
   await page.getByRole("link", { name: "color" }).and(focused).waitFor();
-  await page.close();
 });
 
 test("the link of a key keeps the focus when the key changes", async (context) => {
@@ -104,7 +204,6 @@ test("the link of a key keeps the focus when the key changes", async (context) =
   await page.getByRole("link", { name: "focused/b" }).waitFor();
 
   expect(await link.and(page.locator(":focus")).count()).toBe(1);
-  await page.close();
 });
 
 test("100,000 keys in one folder hide no other, and the keyboard reaches a key", {
@@ -164,28 +263,7 @@ test("the tree leads to a key that is longer than any prefix", async (context) =
   await page.getByRole("link", { name: /^€€€/ }).click();
 
   await page.locator("pre.value", { hasText: "under a long key" }).waitFor();
-  await page.close();
 });
-
-test("the tree continues on another node if its own is paused", async (context) => {
-  requireTool("chromium", context);
-  await using three = await startCluster();
-  const leader = await three.leader();
-  const paused = three.nodes.find((node) => node !== leader) as NodeProcess;
-  await using store = await connect(leader.client, { discover: false });
-  await store.put("before", "v");
-  const page = await openConsole(browser as Browser, { client: paused.client, path: "data" }, []);
-  await page.getByRole("link", { name: /^before / }).waitFor();
-
-  paused.pause();
-  try {
-    await store.put("after", "v");
-    await page.getByRole("link", { name: /^after / }).waitFor({ timeout: 30_000 });
-  } finally {
-    paused.resume();
-    await page.close();
-  }
-}, 60_000);
 
 test("the overview shows the quota use, and leads to the folders", async (context) => {
   requireTool("chromium", context);
@@ -197,7 +275,6 @@ test("the overview shows the quota use, and leads to the folders", async (contex
   await page.locator(".quota").getByRole("link").click();
 
   await page.locator(".tree").waitFor({ state: "attached" });
-  await page.close();
 });
 
 test("shows who holds a lock, and who waits for it", async (context) => {
@@ -218,34 +295,39 @@ test("shows who holds a lock, and who waits for it", async (context) => {
   await cell(2).getByText("nobody").waitFor();
   await (await next).resign();
   await page.getByText("No locks are held").waitFor();
-  await page.close();
 });
 
-test("a secured cluster shows nothing before the login", async (context) => {
+test("lists of locks, leases and their keys state their totals, and can show the rest", async (context) => {
   requireTool("chromium", context);
-  const [{ client }] = cluster().nodes as [NodeProcess];
-  const request = async (path: string, body: object): Promise<void> => {
-    const response = await fetch(`http://${client}/v3/auth/${path}`, {
-      method: "POST",
-      body: JSON.stringify(body),
-    });
-    expect(response.status).toBe(200);
-  };
-  await request("user/add", { name: "root", password: "secret" });
-  await request("user/grant", { user: "root", role: "root" });
-  await request("enable", {});
-  const page = await openData("data");
+  await using store = await cluster().connect();
+  await using held = new AsyncDisposableStack();
+  const names = Array.from({ length: 60 }, (_, at) => `${100 + at}`);
+  for (const name of names) held.use(await store.lock(`job-${name}`));
+  const page = await openData("data?kind=locks");
+  const showRest = (total: RegExp) =>
+    page.locator(".list-total", { hasText: total }).getByRole("button").click();
 
-  await page.getByRole("textbox", { name: "User" }).fill("root");
-  expect(await page.getByText("limit").count()).toBe(0);
-  await page.getByLabel("Password").fill("wrong");
-  await page.getByRole("button", { name: "Log in" }).click();
-  await page.getByRole("alert").waitFor();
-  await page.getByLabel("Password").fill("secret");
-  await page.getByRole("button", { name: "Log in" }).click();
+  await showRest(/^50 of 60 locks/);
+  await page.getByText("job-159").waitFor();
+  await page.getByRole("link", { name: "Leases" }).click();
+  await showRest(/^50 of 6\d leases/);
+  const lease = held.use(await store.lease({ ttlSeconds: 60 }));
+  await Promise.all(names.map((name) => store.put(`leased/${name}`, "", { lease: lease.id })));
+  await showRest(/^50 of 60 keys/);
 
-  await page.getByRole("link", { name: "limit" }).waitFor();
-  await using store = await connect(client, { user: "root", password: "secret" });
-  expect((await store.get("limit"))?.text()).toBe("2");
-  await page.close();
+  await expect.poll(() => page.getByRole("link", { name: /^leased\// }).count()).toBe(60);
+});
+
+test("a lease in its last second has 0 s left", async (context) => {
+  requireTool("chromium", context);
+  const page = await openData("data?kind=leases");
+  // The page refreshes too rarely to meet that second for certain. The gateway omits a TTL of 0.
+  await page.route("**/v3/lease/timetolive", async (route) => {
+    const { TTL: _, ...json } = await (await route.fetch()).json();
+    await route.fulfill({ json });
+  });
+  await using store = await cluster().connect();
+  await using _lease = await store.lease({ ttlSeconds: 7 });
+
+  await page.getByText("0 of 7 s").waitFor();
 });

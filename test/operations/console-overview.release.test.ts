@@ -1,26 +1,17 @@
+import { connect } from "@holdfast/client";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
 import { oneNoisyAmong100 } from "../support/noisy-client.ts";
 import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
-import { openBrowser, openConsole } from "./open-browser.ts";
+import { sharedBrowser } from "./open-browser.ts";
 
 const cluster = sharedCluster(() => (isInstalled("chromium") ? { enableFaults: true } : undefined));
-const errors: string[] = [];
-
-let browser: Browser | undefined;
-beforeAll(async () => {
-  if (isInstalled("chromium")) browser = await openBrowser();
-});
-afterAll(async () => {
-  await browser?.close();
-  expect(errors).toEqual([]);
-});
+const open = sharedBrowser();
 
 function openPage({ client }: NodeProcess, path = "overview"): Promise<Page> {
-  if (browser === undefined) throw new Error("there is no browser");
-  return openConsole(browser, { client, path }, errors);
+  return open(client, path);
 }
 
 /** Waits for the sentence about the cluster state. */
@@ -61,7 +52,6 @@ test("shows the leader, and the next one after its death", async (context) => {
   await page.getByRole("listitem").filter({ hasText: "became the leader" }).first().waitFor();
   await repair(cluster());
   await untilStated(page, "Healthy. Tolerates 1 node failure.");
-  await page.close();
 });
 
 test("the legend shows no old value for a node that is down", async (context) => {
@@ -76,7 +66,6 @@ test("the legend shows no old value for a node that is down", async (context) =>
 
   await value.getByText("–").waitFor();
   await repair(cluster());
-  await page.close();
 });
 
 test("names the noisy client among 100", async (context) => {
@@ -90,28 +79,76 @@ test("names the noisy client among 100", async (context) => {
   load.makeNoise();
 
   await first.filter({ hasText: /^noisy.*127\.0\.0\.1/ }).waitFor({ timeout: 10_000 });
-  await page.close();
 });
 
-test("the topology shows who led before", async (context) => {
+test("the tree and an open key continue on another node if their own is frozen", async (context) => {
   requireTool("chromium", context);
-  const former = await cluster().leader();
-  const [served] = cluster().others(former) as [NodeProcess];
-  const second = Math.floor(Date.now() / 1_000);
-  await eventually(async () => Date.now() >= (second + 1) * 1_000, { within: 2_000 });
-  await former.kill();
-  await eventually(async () => (await cluster().leader()) !== former, { within: 20_000 });
+  const leader = await cluster().leader();
+  const [frozen] = cluster().others(leader) as [NodeProcess];
+  await using store = await connect(leader.client, { discover: false });
+  await store.put("open", "old");
+  const page = await openPage(frozen, `data?key=${btoa("open")}`);
+  await page.locator(".history li").waitFor();
+  await page.getByRole("link", { name: /^open / }).waitFor();
+
+  frozen.pause();
+  context.onTestFinished(() => frozen.resume());
+  await store.put("open", "new");
+  await store.put("after", "");
+
+  await page.locator("pre.value", { hasText: "new" }).waitFor();
+  await page.locator("ins", { hasText: "new" }).waitFor();
+  await page.getByRole("link", { name: /^after / }).waitFor();
+});
+
+test("an open key is marked as stale while all nodes are frozen", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("open", "kept");
+  const page = await openPage(await cluster().leader(), `data?key=${btoa("open")}`);
+  const warning = page.locator(".details > .stale");
+  const resume = (): void => cluster().nodes.forEach((node) => void node.resume());
+  await page.locator("pre.value", { hasText: "kept" }).waitFor();
+
+  for (const node of cluster().nodes) node.pause();
+  context.onTestFinished(resume);
+
+  await warning.waitFor();
+  expect(await page.locator("pre.value").textContent()).toBe("kept");
+  resume();
+  await warning.waitFor({ state: "detached" });
   await repair(cluster());
-  const page = await openPage(served, "topology");
+});
 
-  await page.getByLabel("Moment").fill(`${second}`);
+test("the leader is not behind followers whose reports are newer than its own", async (context) => {
+  requireTool("chromium", context);
+  const leader = await cluster().leader();
+  const [served] = cluster().others(leader) as [NodeProcess];
+  await using store = await cluster().connect();
+  const page = await openPage(served);
+  const behind = page
+    .getByRole("row")
+    .filter({ hasText: leader.client })
+    .locator("[data-label='Entries behind']");
+  await behind.getByText("0", { exact: true }).waitFor();
 
-  await page
-    .getByRole("heading", { name: new RegExp(`^${former.id} was the leader at`) })
-    .waitFor();
-  await page.getByRole("button", { name: "Back to now" }).click();
-  await page.getByRole("heading", { name: /leads$/ }).waitFor();
-  await page.close();
+  const report = ({ client }: NodeProcess): string => `http://${client}/console/node*`;
+  await page.route(report(leader), () => undefined);
+  await page.waitForRequest(report(leader));
+  await store.put("moment", "");
+  for (let count = 0; count < 2; count++) await page.waitForResponse(report(served));
+
+  expect(await behind.textContent()).toBe("0");
+});
+
+test("the event list states its total", async (context) => {
+  requireTool("chromium", context);
+  const page = await openPage(await cluster().leader());
+
+  await page.getByText(/^10 of \d+ events$/).waitFor();
+  await page.getByRole("button", { name: "Show more" }).click();
+
+  await expect.poll(() => page.locator(".events li").count()).toBeGreaterThan(10);
 });
 
 test("continues with another node when the one that served it dies", async (context) => {
@@ -133,19 +170,34 @@ test("continues with another node when the one that served it dies", async (cont
     await page.getByRole("heading", { name: heading }).waitFor();
   }
   await repair(cluster());
-  await page.close();
 });
 
-test("the last of three nodes explains why writes wait", async (context) => {
+test("the last of three nodes explains why writes wait, and without it the state is unknown", async (context) => {
   requireTool("chromium", context);
   const [first, second, last] = cluster().nodes as [NodeProcess, NodeProcess, NodeProcess];
+  await using store = await cluster().connect();
+  await store.put("survivor", "copy");
+  await repair(cluster());
   await Promise.all([first.kill(), second.kill()]);
+  context.onTestFinished(() => repair(cluster()));
 
   const page = await openPage(last);
+  const topology = await openPage(last, "topology");
+  const data = await openPage(last, `data?key=${btoa("survivor")}`);
 
   await untilStated(page, "No quorum. Writes are blocked until 1 more node works.");
-  await repair(cluster());
-  await page.close();
+  await untilStated(topology, "No leader");
+  await topology.getByRole("listitem").filter({ hasText: "became the leader" }).first().waitFor();
+  // The events cannot tell when a leader lost its quorum, so there is no view of the past.
+  expect(await topology.getByRole("slider").count()).toBe(0);
+  await data.locator(".details > .stale", { hasText: "its own copy" }).waitFor();
+  await data.locator(".history li", { hasText: "copy" }).waitFor();
+
+  await last.kill();
+
+  await untilStated(topology, "The leader is unknown");
+  await untilRole(page, last, "unknown");
+  expect(await page.locator(".problem").count()).toBe(0);
 });
 
 test("names a degraded node and the root cause", { timeout: 120_000 }, async (context) => {

@@ -28,6 +28,7 @@ test("the overview and the topology show the snapshot that a wiped node receives
   await overview.getByRole("heading", { name: /^n3 is receiving a snapshot from n\d$/ }).waitFor();
   expect(await overview.locator(".problem").count()).toBe(1);
   expect(await row.count()).toBe(1);
+  expect(await overview.locator(".legend li", { hasText: "n3" }).count()).toBe(1);
   const share = Number(await row.getByRole("progressbar").getAttribute("value"));
   expect(share).toBeGreaterThan(0);
   expect(share).toBeLessThan(1);

@@ -1,5 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { type Browser, chromium, type Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect } from "vitest";
+import { isInstalled } from "../support/require-tool.ts";
 
 /** Without these flags, Chromium connects to its makers' servers. */
 const FLAGS = [
@@ -34,4 +36,43 @@ export async function openConsole(
   });
   await page.goto(`http://${client}/console#/${path}`);
   return page;
+}
+
+/**
+ * Starts one browser for all tests of a file, and returns a function like {@link openConsole}. The
+ * pages close after each test, which fails if their scripts had errors.
+ */
+export function sharedBrowser(): (client: string, path: string) => Promise<Page> {
+  const errors: string[] = [];
+  let browser: Browser | undefined;
+  beforeAll(async () => {
+    if (isInstalled("chromium")) browser = await openBrowser();
+  });
+  afterEach(async () => {
+    await Promise.all(browser?.contexts().map((context) => context.close()) ?? []);
+    expect(errors.splice(0)).toEqual([]);
+  });
+  afterAll(() => browser?.close());
+  return (client, path) => {
+    if (browser === undefined) throw new Error("there is no browser");
+    return openConsole(browser, { client, path }, errors);
+  };
+}
+
+/** Opens the same URL in a second tab, which gets a copy of the session storage. */
+export async function duplicateTab(page: Page): Promise<Page> {
+  const [copy] = await Promise.all([
+    page.waitForEvent("popup"),
+    page.evaluate("void window.open(location.href)"),
+  ]);
+  return copy;
+}
+
+/** Does something that must open a dialog, and answers it. */
+export async function answerDialog(
+  page: Page,
+  answer: "accept" | "dismiss",
+  action: () => Promise<unknown>,
+): Promise<void> {
+  await Promise.all([page.waitForEvent("dialog").then((dialog) => dialog[answer]()), action()]);
 }

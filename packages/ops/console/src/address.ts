@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { chosenKeyspace } from "./requests.ts";
+import { discardDraft, draft } from "./data/draft.ts";
 
 /** The page and its parameters, as in `/console#/data?prefix=orders/`. So every view has a link. */
 export interface Address {
@@ -8,9 +8,16 @@ export interface Address {
 }
 
 export const address: Signal<Address> = signal(current());
-addEventListener("hashchange", () => {
+addEventListener("hashchange", ({ oldURL }) => {
+  if (!showsDraft(current()) && !discardDraft()) history.replaceState(null, "", oldURL);
   address.value = current();
 });
+
+/** Goes to a link without a new entry in the browser's history. */
+export function replaceAddress(link: string): void {
+  history.replaceState(null, "", link);
+  address.value = current();
+}
 
 /** Returns the link to a page. Empty parameters are omitted. */
 export function linkTo(path: string, parameters: Readonly<Record<string, string>> = {}): string {
@@ -18,9 +25,25 @@ export function linkTo(path: string, parameters: Readonly<Record<string, string>
   return given.length === 0 ? `#/${path}` : `#/${path}?${new URLSearchParams(given)}`;
 }
 
-/** Returns the link to other data of the chosen keyspace. */
+/** Returns the link to other data of the chosen keyspace, with the same open folders. */
 export function linkToData(parameters: Readonly<Record<string, string>>): string {
-  return linkTo("data", { keyspace: chosenKeyspace(), ...parameters });
+  const open = address.value.parameters.get("open") ?? "";
+  return linkTo("data", { keyspace: chosenKeyspace(), open, ...parameters });
+}
+
+/** The keyspace whose data the page shows; empty for `default`. */
+export function chosenKeyspace(): string {
+  return keyspaceOf(address.value);
+}
+
+function keyspaceOf({ path, parameters }: Address): string {
+  const keyspace = parameters.get("keyspace") ?? "";
+  return path === "data" && keyspace !== "default" ? keyspace : "";
+}
+
+function showsDraft(shown: Address): boolean {
+  const { keyspace, key } = draft.value ?? {};
+  return keyspaceOf(shown) === keyspace && shown.parameters.get("key") === key;
 }
 
 function current(): Address {

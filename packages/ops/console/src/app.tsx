@@ -1,54 +1,65 @@
+import { messageOf } from "@holdfast/base";
 import { useEffect, useState } from "preact/hooks";
-import { address } from "./address.ts";
+import { address, chosenKeyspace, linkTo } from "./address.ts";
 import { ClusterPoller, cluster } from "./cluster-poller.ts";
-import { bestReport } from "./cluster-state.ts";
-import { Login } from "./login.tsx";
+import { LoginForm } from "./login-form.tsx";
+import { forgetClusterLogin, lockedKeyspaces, loginFor, logins, logOut } from "./logins.ts";
+import type { NodeReport } from "./node-report.ts";
 import { PAGES, type Page } from "./pages.ts";
-import { logOut, recognizeVisitor, visitor } from "./requests.ts";
+import { get } from "./requests.ts";
 
 const RETRY_MS = 1_000;
 
 /** The frame of all pages. It shows nothing of the cluster before a login, if one is needed. */
 export function App() {
-  const { kind } = visitor.value;
-  const [rejection, setRejection] = useState<string>();
+  const [isConnected, setConnected] = useState(false);
+  const [failure, setFailure] = useState<string>();
+  const isLocked = lockedKeyspaces.value.has("");
   useEffect(() => {
-    const recognize = (): void => {
-      recognizeVisitor().catch((failure: unknown) => {
-        if (failure instanceof Error) setRejection(failure.message);
+    // Finds out whether authentication is on. This works without a quorum.
+    const connect = async (): Promise<void> => {
+      try {
+        const report = await get<NodeReport>(`/console/node?since=${Number.MAX_SAFE_INTEGER}`);
+        if (!report.isSecured) forgetClusterLogin();
+      } catch (rejection) {
+        setFailure(messageOf(rejection));
         // A secured node rejects requests without a login, so there is nothing to repeat.
-        if (visitor.value.kind === "unknown") setTimeout(recognize, RETRY_MS);
-      });
+        if (!lockedKeyspaces.value.has("")) return void setTimeout(connect, RETRY_MS);
+      }
+      setConnected(true);
     };
-    recognize();
+    void connect();
   }, []);
-  if (kind === "unknown") {
-    const why = rejection === undefined ? "" : ` The last attempt failed: ${rejection}`;
+  if (!isConnected) {
+    const why = failure === undefined ? "" : ` The last attempt failed: ${failure}`;
     return <p class="waiting">Connecting…{why}</p>;
   }
-  return kind === "must-log-in" ? (
-    <main class="log-in">
-      <Login />
+  return isLocked && logins.value.length === 0 ? (
+    <main>
+      <LoginForm keyspace="" />
     </main>
   ) : (
-    <Frame />
+    <Frame isLocked={isLocked} />
   );
 }
 
-function Frame() {
+/** While `default` is locked, the user sees only the data of the keyspaces with a login. */
+function Frame({ isLocked }: { readonly isLocked: boolean }) {
   const page = useCurrentPage();
-  const state = cluster.value;
-  const user = visitor.value;
   useEffect(() => {
+    if (isLocked) return undefined;
     const poller = new ClusterPoller();
     poller.start();
     return () => poller.stop();
-  }, []);
+  }, [isLocked]);
   useEffect(() => {
     document.title = `${page.title} · Holdfast`;
   }, [page]);
-  const report = bestReport(state);
-  const shown = PAGES.filter(({ isShown }) => isShown === undefined || (report && isShown(report)));
+  const reports = cluster.value.nodes.flatMap(({ report }) => report ?? []);
+  const shown = PAGES.filter(({ isShown }) => isShown === undefined || reports.some(isShown));
+  const login = loginFor(chosenKeyspace()) ?? logins.value[0];
+  const linkToPage = (path: string): string =>
+    linkTo(path, { keyspace: isLocked && path === "data" ? (login?.keyspace ?? "") : "" });
   return (
     <>
       <header class="top">
@@ -58,20 +69,23 @@ function Frame() {
         </a>
         <nav aria-label="Pages">
           {shown.map(({ path, title }) => (
-            <a key={path} href={`#/${path}`} aria-current={path === page.path ? "page" : undefined}>
+            <a
+              key={path}
+              href={linkToPage(path)}
+              aria-current={path === page.path ? "page" : undefined}
+            >
               {title}
             </a>
           ))}
         </nav>
-        {user.kind === "user" && (
-          <button type="button" class="quiet" onClick={() => logOut()}>
-            Log out {user.name}
+        {login && (
+          <button type="button" class="quiet" onClick={logOut}>
+            Log out {login.name}
+            {login.keyspace !== "" && ` (${login.keyspace})`}
           </button>
         )}
       </header>
-      <main>
-        <page.Content />
-      </main>
+      <main>{isLocked && page.path !== "data" ? <LoginForm keyspace="" /> : <page.Content />}</main>
     </>
   );
 }

@@ -1,9 +1,9 @@
-import type { ClusterEvent } from "@holdfast/health";
 import { type Signal, signal } from "@preact/signals";
 import type { ClusterState, SeenNode } from "./cluster-state.ts";
-import { bestReport, progressOf } from "./cluster-state.ts";
+import { bestReport, gatewayOf, progressOf } from "./cluster-state.ts";
 import type { LoadSample, NodeReport } from "./node-report.ts";
-import { gateway, get, RequestFailure } from "./requests.ts";
+import type { RequestFailure } from "./request-failure.ts";
+import { gateway, get } from "./requests.ts";
 
 /** The interval between two requests to the same node, in ms. */
 const POLL_MS = 1_000;
@@ -34,12 +34,8 @@ const SILENT: SeenNode = {
   responseMs: 0,
   load: [],
 };
-/** The HTTP status of nodes without `/events`. */
-const NOT_FOUND = 404;
 
 export const cluster: Signal<ClusterState> = signal({ nodes: [] });
-/** The latest events, the newest first. */
-export const events: Signal<readonly ClusterEvent[]> = signal([]);
 
 /**
  * Asks all nodes for their state, each once in a second, directly: so the page also works when the
@@ -55,11 +51,12 @@ export class ClusterPoller {
 
   start(): void {
     void this.#follow("");
-    void this.#followEvents();
   }
 
   stop(): void {
     this.#isStopped = true;
+    // The next user must not see what this one was told.
+    cluster.value = { nodes: [] };
   }
 
   async #follow(url: string): Promise<void> {
@@ -85,13 +82,15 @@ export class ClusterPoller {
     if (before === undefined) return;
     const since = before.load.at(-1)?.[0] ?? 0;
     const began = performance.now();
+    // Only what another node had applied before this request can be missing in its response.
+    const due = bestReport(cluster.value)?.applied;
     const report = await get<NodeReport>(`/console/node?since=${since}`, {
       node: url,
       timeoutMs: TIMEOUT_MS,
-    }).catch(() => undefined);
+    }).catch((failure: RequestFailure) => failure);
     if (this.#isStopped || !this.#nodes.has(url)) return;
-    if (report === undefined) {
-      this.#nodes.set(url, { ...before, isUp: false, progress: undefined });
+    if (report instanceof Error) {
+      this.#nodes.set(url, { ...before, isUp: false, failure: report, progress: undefined });
       if (before.isUp) this.#noteFailure();
     } else {
       const respondedAt = performance.now();
@@ -99,7 +98,9 @@ export class ClusterPoller {
       const load = joined(before.load, report.load);
       const node = { ...before, report, isUp: true, respondedAt, responseMs, load };
       const latest = bestReport(cluster.value)?.applied ?? 0;
-      this.#nodes.set(url, { ...node, progress: progressOf(node, latest) });
+      const behind = due === undefined ? undefined : Math.max(0, due - report.applied);
+      const progress = progressOf(node, latest);
+      this.#nodes.set(url, { ...node, failure: undefined, behind, progress });
     }
     this.#publish();
   }
@@ -121,31 +122,10 @@ export class ClusterPoller {
     });
     const urls = new Set(["", ...nodes.map(({ url }) => url)]);
     for (const url of this.#nodes.keys()) if (!urls.has(url)) this.#nodes.delete(url);
-    cluster.value = { nodes: nodes.toSorted((a, b) => a.name.localeCompare(b.name)) };
-    this.#chooseGateway(own);
-  }
-
-  #chooseGateway(own: SeenNode | undefined): void {
-    const current = this.#nodes.get(gateway.value);
-    if (own?.isUp === true) gateway.value = "";
-    else if (current?.isUp !== true) {
-      gateway.value = cluster.value.nodes.find(({ isUp }) => isUp)?.url ?? "";
-    }
-  }
-
-  async #followEvents(): Promise<void> {
-    while (!this.#isStopped) {
-      try {
-        const { events: found } = await get<{ readonly events: readonly ClusterEvent[] }>(
-          "/events",
-        );
-        events.value = found.toReversed();
-      } catch (error) {
-        if (!(error instanceof RequestFailure)) throw error;
-        if (error.code === NOT_FOUND) return;
-      }
-      await pause(POLL_MS);
-    }
+    nodes.sort((a, b) => a.name.localeCompare(b.name));
+    const failure = own?.isUp ? "this node has not joined a cluster yet" : own?.failure?.message;
+    cluster.value = { nodes, failure };
+    gateway.value = gatewayOf(cluster.value, gateway.value);
   }
 }
 
@@ -153,14 +133,14 @@ function joined(known: readonly LoadSample[], next: readonly LoadSample[]): read
   return next.length === 0 ? known : [...known, ...next].slice(-LOAD_SECONDS_MAX);
 }
 
-function pause(ms: number, wakeUp?: AbortSignal): Promise<void> {
+function pause(ms: number, wakeUp: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = (): void => {
       clearTimeout(timer);
-      wakeUp?.removeEventListener("abort", end);
+      wakeUp.removeEventListener("abort", end);
       resolve();
     };
     const timer = setTimeout(end, Math.max(0, ms));
-    wakeUp?.addEventListener("abort", end);
+    wakeUp.addEventListener("abort", end);
   });
 }

@@ -2,7 +2,8 @@ import type { NodeProblems } from "@holdfast/client";
 import { expect, test } from "vitest";
 import {
   type ClusterState,
-  leaderOf,
+  clusterSource,
+  gatewayOf,
   problemsOf,
   progressOf,
   roleOf,
@@ -10,6 +11,7 @@ import {
   summaryOf,
 } from "./cluster-state.ts";
 import type { NodeReport, ReportedMember } from "./node-report.ts";
+import { RequestFailure } from "./request-failure.ts";
 
 /**
  * Three nodes, of which n1 leads. Those in `down` do not respond, and the others have lost the
@@ -142,9 +144,8 @@ test("the leader of the latest term counts, and the former one is recognizable",
     n3: { leaderId: 0 },
   };
   const cluster = clusterOf({ reports });
-  const leader = leaderOf(cluster);
 
-  expect(cluster.nodes.map((node) => roleOf(node, leader))).toMatchInlineSnapshot(`
+  expect(cluster.nodes.map((node) => roleOf(node, cluster))).toMatchInlineSnapshot(`
     [
       "former leader",
       "leader",
@@ -160,6 +161,56 @@ test("a node that only this browser cannot reach still works", () => {
   expect(problemsOf(cluster)).toMatchObject([
     { severity: "warning", code: "client-address", problem: about("n2") },
   ]);
+});
+
+test("if no node responds, their last reports explain nothing", () => {
+  const all = ["n1", "n2", "n3"];
+  const cluster = clusterOf({ down: all, connected: all });
+
+  expect(problemsOf(cluster)).toEqual([]);
+  expect(cluster.nodes.map((node) => roleOf(node, cluster))).toEqual(all.map(() => "unknown"));
+  expect(clusterSource(cluster).state).toBe("stale");
+});
+
+test("a wiped node that is down is one problem, although it is two members", () => {
+  const { nodes } = clusterOf({ down: ["n3"] });
+  const replacement = { id: 4, replaces: 3, becomesVoter: true };
+  const added = nodes
+    .filter(({ isUp }) => !isUp)
+    .map((n3) => ({ ...n3, member: n3.member && { ...n3.member, ...replacement } }));
+
+  const problems = problemsOf({ nodes: [...nodes, ...added] });
+
+  expect(problems.filter(({ code }) => code === "node-down")).toHaveLength(1);
+});
+
+/** n3 is connected to the others, but sends no report. */
+function withSilentNode(change: (n3: SeenNode) => Partial<SeenNode>): ClusterState {
+  const { nodes } = clusterOf({ down: ["n3"], connected: ["n3"] });
+  return { nodes: nodes.map((node) => (node.isUp ? node : { ...node, ...change(node) })) };
+}
+
+test("the network is not blamed for a node that responds with an error, or is joining", () => {
+  const rejecting = withSilentNode(() => ({ failure: new RequestFailure("no leader", 503) }));
+  const joining = withSilentNode(({ member }) => ({
+    member: member && { ...member, becomesVoter: true },
+  }));
+
+  expect(problemsOf(rejecting)).toMatchObject([{ code: "no-report", problem: about("n3") }]);
+  expect(problemsOf(joining).map(({ code }) => code)).not.toContain("client-address");
+  expect(joining.nodes.map((node) => roleOf(node, joining))).toContain("joining");
+});
+
+test("requests go to the node that served the page, unless it is down or cut off", () => {
+  const gateway = (given: Parameters<typeof clusterOf>[0], current: string): string => {
+    const urlOf = (name: string): string => (name === "n2" ? "" : name);
+    const nodes = clusterOf(given).nodes.map((node) => ({ ...node, url: urlOf(node.name) }));
+    return gatewayOf({ nodes }, current);
+  };
+
+  expect(gateway({}, "n3")).toBe("");
+  expect(gateway({ down: ["n2"] }, "n3")).toBe("n3");
+  expect(gateway({ cutOff: ["n2"] }, "")).toBe("n1");
 });
 
 test.each<[string, Partial<NodeReport>]>([
@@ -191,7 +242,7 @@ test("a node that responds only to this browser does not count", () => {
   const cluster = clusterOf({ cutOff: ["n3"] });
 
   expect(summaryOf(cluster)).toEqual(summaryOf(clusterOf({ down: ["n3"] })));
-  expect(cluster.nodes.map((node) => roleOf(node, leaderOf(cluster)))).toMatchInlineSnapshot(`
+  expect(cluster.nodes.map((node) => roleOf(node, cluster))).toMatchInlineSnapshot(`
     [
       "leader",
       "follower",

@@ -17,6 +17,8 @@ import {
 import { duration } from "./format.ts";
 import { keyspacesSummary } from "./keyspace-state.ts";
 import type { LoadSample, NodeReport, ReportedKeyspace, ReportedMember } from "./node-report.ts";
+import type { RequestFailure } from "./request-failure.ts";
+import { LOADING, type Source } from "./source.ts";
 
 /** A node as this browser sees it. */
 export interface SeenNode {
@@ -29,12 +31,19 @@ export interface SeenNode {
   readonly report: NodeReport | undefined;
   /** Whether the node responded to the last request of this browser. */
   readonly isUp: boolean;
+  /** Why the last request failed. */
+  readonly failure?: RequestFailure | undefined;
   /** When it responded last, on the clock of `performance.now()`. */
   readonly respondedAt: number;
   /** How long the last response took, in ms. */
   readonly responseMs: number;
   /** The oldest first. */
   readonly load: readonly LoadSample[];
+  /**
+   * The entries that another node had applied before the last request, and this one had not in its
+   * response. `undefined` if there was no earlier report.
+   */
+  readonly behind?: number | undefined;
   readonly progress?: Progress | undefined;
 }
 
@@ -66,6 +75,28 @@ function isBehind({ isUp, progress, respondedAt }: SeenNode): boolean {
 
 export interface ClusterState {
   readonly nodes: readonly SeenNode[];
+  /** Why the node that serves the console has named no members. */
+  readonly failure?: string | undefined;
+}
+
+/** The state is stale if no node responds. */
+export function clusterSource(cluster: ClusterState): Source<ClusterState> {
+  const { nodes, failure } = cluster;
+  if (nodes.length === 0)
+    return failure === undefined ? LOADING : { state: "failed", reason: failure };
+  if (bestReport(cluster) !== undefined) return { state: "live", value: cluster };
+  const readAt = performance.timeOrigin + Math.max(...nodes.map((node) => node.respondedAt));
+  return { state: "stale", value: cluster, reason: "no node responds", readAt };
+}
+
+/**
+ * Returns the URL of the node that should answer the requests of the pages. A node with a leader is
+ * best, then the one that serves the console, then the current one.
+ */
+export function gatewayOf({ nodes }: ClusterState, current: string): string {
+  const rank = ({ url, report }: SeenNode): number =>
+    (report?.leaderId ? 4 : 0) + (url === "" ? 2 : 0) + (url === current ? 1 : 0);
+  return nodes.filter(({ isUp }) => isUp).sort((a, b) => rank(b) - rank(a))[0]?.url ?? "";
 }
 
 /** The cluster state in one sentence, with one more for details. */
@@ -106,6 +137,11 @@ export function isWorking(node: SeenNode): boolean {
   const { isUp, member, report } = node;
   if (report?.isDiskFull === true || isCutOff(node)) return false;
   return isUp ? report?.role !== "stopped" : member?.isConnected === true;
+}
+
+/** Whether a node is still to receive its data. Until then, it sends no reports. */
+function isJoining({ member }: SeenNode): boolean {
+  return member?.becomesVoter === true;
 }
 
 /** Whether a node responds here, but has lost the other nodes. */
@@ -270,9 +306,12 @@ function isVoter({ member }: SeenNode): boolean {
 }
 
 /** Returns the role of a node for people. */
-export function roleOf(node: SeenNode, leader: SeenNode | undefined): string {
-  if (!node.isUp) return isWorking(node) ? "unreachable" : "down";
-  if (node === leader) return "leader";
+export function roleOf(node: SeenNode, cluster: ClusterState): string {
+  // The cause may as well be this browser's connection.
+  if (bestReport(cluster) === undefined) return "unknown";
+  if (!node.isUp && !isWorking(node)) return "down";
+  if (!node.isUp) return isJoining(node) ? "joining" : "unreachable";
+  if (node === leaderOf(cluster)) return "leader";
   if (isCutOff(node)) return "cut off";
   const role = node.report?.role ?? "unknown";
   if (role === "learner") return node.member?.isReadReplica ? "read replica" : "standby";
@@ -285,6 +324,7 @@ const SHOWN_ELSEWHERE = ["no-quorum", "no-leader", "unreachable", "client-addres
 
 /** Returns the findings of `holdfast doctor` that the reports allow, the worst first. */
 export function problemsOf(cluster: ClusterState): readonly Finding[] {
+  if (bestReport(cluster) === undefined) return [];
   const view = viewOf(cluster);
   const none = new Map<string, number>();
   const nodes = view.nodes
@@ -311,14 +351,16 @@ export function problemsOf(cluster: ClusterState): readonly Finding[] {
     isOpen: false,
     now: Date.now(),
   }).filter(({ code }) => !SHOWN_ELSEWHERE.includes(code));
+  // Both members of a wiped node have the same findings.
+  const distinct = new Map(found.map((one) => [`${one.problem}: ${one.cause}`, one]));
   const degraded = degradedNodes(view.nodes).map(({ name }) => name);
-  const unexplained = cluster.nodes.filter(
+  const unexplained = distinctNodes(cluster).filter(
     ({ name }) => ![...degraded, ...receiving].includes(name),
   );
   return [
     ...unexplained.flatMap(connectionProblems),
     ...transfers.filter(({ missingBytes }) => missingBytes === undefined).map(transferFinding),
-    ...mergeKeyspaces(found),
+    ...mergeKeyspaces([...distinct.values()]),
   ].toSorted((a, b) => a.severity.localeCompare(b.severity));
 }
 
@@ -333,7 +375,7 @@ function mergeKeyspaces(findings: readonly Finding[]): readonly Finding[] {
 }
 
 function connectionProblems(node: SeenNode): Finding | readonly Finding[] {
-  const { name, isUp, member } = node;
+  const { name, isUp, member, failure } = node;
   if (isCutOff(node)) {
     return {
       code: "peer-unreachable",
@@ -343,7 +385,16 @@ function connectionProblems(node: SeenNode): Finding | readonly Finding[] {
       next: "check the network between the nodes",
     };
   }
-  if (isUp || !isWorking(node)) return [];
+  if (isUp || !isWorking(node) || isJoining(node)) return [];
+  if (failure?.status !== undefined) {
+    return {
+      code: "no-report",
+      severity: "warning",
+      problem: `the state of ${name} is unknown`,
+      cause: `it responds with an error: ${failure.message}`,
+      next: "wait if it has just started or lost its data; otherwise read its log",
+    };
+  }
   return {
     code: "client-address",
     severity: "warning",

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SeenNode } from "./cluster-state.ts";
 import { loadSeries } from "./load-series.ts";
-import type { LoadSample } from "./node-report.ts";
+import type { LoadSample, ReportedMember } from "./node-report.ts";
 
 function nodeWith(load: readonly LoadSample[]): SeenNode {
   const unknown = { member: undefined, report: undefined, respondedAt: 0, responseMs: 0 };
@@ -51,4 +51,16 @@ test("an idle second has no latency, and no node shares a color with an operatio
   expect(latency.flatMap(({ values }) => values)).toEqual([null, null, null]);
   for (const { colour } of latency)
     expect(loopDelay.map((node) => node.colour)).not.toContain(colour);
+});
+
+test("a wiped node counts once while it is two members", () => {
+  const member = (id: number, replaces?: number): SeenNode => ({
+    ...nodeWith([[100, 0, 7, 0, 0, 0, 1, 1]]),
+    member: { id, replaces } as ReportedMember,
+  });
+
+  const { writes, loopDelay } = loadSeries([member(3), member(4, 3)], 300);
+
+  expect(writes[0]?.values).toEqual([7]);
+  expect(loopDelay).toHaveLength(1);
 });

@@ -1,4 +1,4 @@
-import type { SeenNode } from "./cluster-state.ts";
+import { distinctNodes, type SeenNode } from "./cluster-state.ts";
 import type { Series } from "./load-chart.tsx";
 import type { LoadSample } from "./node-report.ts";
 
@@ -20,8 +20,10 @@ const LATE_SECONDS = 3;
  * Adds up the load of all nodes in each of the last seconds. A second is empty if no node has
  * reported it.
  */
-export function loadSeries(nodes: readonly SeenNode[], range: number): LoadSeries {
-  const ends = nodes.filter(({ isUp }) => isUp).map(({ load }) => load.at(-1)?.[0] ?? 0);
+export function loadSeries(members: readonly SeenNode[], range: number): LoadSeries {
+  const nodes = distinctNodes({ nodes: members });
+  const up = nodes.filter(({ isUp }) => isUp);
+  const ends = (up.length > 0 ? up : nodes).map(({ load }) => load.at(-1)?.[0] ?? 0);
   const latest = Math.max(0, ...ends);
   // Not all nodes have reported the latest seconds yet. Without them, the sums would be too low.
   const last = Math.max(latest - LATE_SECONDS, Math.min(latest, ...ends));

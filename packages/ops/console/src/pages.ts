@@ -14,7 +14,7 @@ export interface Page {
   /** Not loaded on demand: the node that served the console may be down at the first visit. */
   readonly Content: ComponentType;
   /** Default: always shown. */
-  isShown?(node: NodeReport): boolean;
+  readonly isShown?: (node: NodeReport) => boolean;
 }
 
 /** The pages in the order of the navigation. */

@@ -1,43 +1,16 @@
 import { isEtcdError, plainMessage } from "@holdfast/client/etcd-texts";
 import { type Signal, signal } from "@preact/signals";
-import type { NodeReport } from "./node-report.ts";
-
-/** Who uses the console: unknown until the node has said whether authentication is on. */
-export type Visitor =
-  | { readonly kind: "unknown" }
-  | { readonly kind: "must-log-in"; readonly reason: string }
-  | { readonly kind: "user"; readonly name: string }
-  /** Authentication is off. */
-  | { readonly kind: "anyone" };
-
-export const visitor: Signal<Visitor> = signal({ kind: "unknown" });
+import { loginFor, requireLogin } from "./logins.ts";
+import { RequestFailure } from "./request-failure.ts";
 
 /**
  * The node that answers the requests of the pages: the one that serves the console, as long as it
- * responds. Empty: that one.
+ * works. Empty: that one.
  */
 export const gateway: Signal<string> = signal("");
 
-/** A named keyspace that has rejected the visitor. Each keyspace has its own users. */
-export const lockedKeyspace: Signal<string | undefined> = signal(undefined);
-
-/** The browser forgets it when the tab is closed. */
-const TOKEN_KEY = "holdfast-token";
-const USER_KEY = "holdfast-user";
 const REQUEST_MS = 10_000;
-/** gRPC's UNAUTHENTICATED. */
-const UNAUTHENTICATED = 16;
-
-/** A node rejected a request, or could not be reached. */
-export class RequestFailure extends Error {
-  /** gRPC's status code; `undefined` if no node responded. */
-  readonly code: number | undefined;
-
-  constructor(message: string, code?: number) {
-    super(message);
-    this.code = code;
-  }
-}
+const UNAUTHORIZED = 401;
 
 export interface RequestOptions {
   /** The URL of the node. Default: {@link gateway}. */
@@ -55,103 +28,51 @@ export async function call<Answer>(
   options?: RequestOptions,
 ): Promise<Answer> {
   const response = await send(path, { method: "POST", body: JSON.stringify(request) }, options);
-  return answerOf<Answer>(response);
-}
-
-/** The keyspace whose data the page shows; empty for `default`. */
-export function chosenKeyspace(): string {
-  return new URLSearchParams(location.hash.split("?")[1]).get("keyspace") ?? "";
-}
-
-/** Like {@link call}, in the keyspace that the page shows. */
-export function callChosen<Answer>(path: string, request: object): Promise<Answer> {
-  return call(path, request, { keyspace: chosenKeyspace() });
+  return response.json().catch(incomplete) as Promise<Answer>;
 }
 
 export async function get<Answer>(path: string, options?: RequestOptions): Promise<Answer> {
   const response = await send(path, { method: "GET" }, options);
-  return answerOf<Answer>(response);
+  return response.json().catch(incomplete) as Promise<Answer>;
 }
 
 /**
- * Calls a streaming method in the keyspace that the page shows, and yields each response until
- * `signal` is aborted.
+ * Calls a streaming method, and yields each response. Leave the loop soon: all tabs of a browser
+ * share six connections to a node.
  */
 export async function* stream<Answer>(
   path: string,
-  request: object,
-  signal: AbortSignal,
+  requests: readonly object[],
+  options: RequestOptions,
 ): AsyncGenerator<Answer, void> {
-  const options = { signal, keyspace: chosenKeyspace(), timeoutMs: Number.POSITIVE_INFINITY };
-  const response = await send(path, { method: "POST", body: JSON.stringify(request) }, options);
+  const body = requests.map((request) => JSON.stringify(request)).join("\n");
+  const response = await send(path, { method: "POST", body }, options);
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
   try {
     for (;;) {
-      const piece = await reader?.read();
+      const piece = await reader?.read().catch(incomplete);
       if (piece?.value === undefined) return;
       const lines = (rest + piece.value).split("\n");
       rest = lines.pop() ?? "";
       for (const line of lines) {
         const { result, error } = JSON.parse(line) as { result?: Answer; error?: GatewayError };
-        if (error !== undefined) throw new RequestFailure(error.message, error.code);
+        if (error !== undefined) throw new RequestFailure(plainMessage(error.message));
         if (result !== undefined) yield result;
       }
     }
   } finally {
-    // A browser opens only six connections to a node.
     await reader?.cancel().catch(() => undefined);
   }
 }
 
-/**
- * Finds out whether authentication is on, and continues an earlier login of this tab. Works
- * without a quorum.
- */
-export async function recognizeVisitor(): Promise<void> {
-  const { isSecured } = await get<NodeReport>(`/console/node?since=${Number.MAX_SAFE_INTEGER}`);
-  const name = sessionStorage.getItem(USER_KEY);
-  if (isSecured && name !== null) visitor.value = { kind: "user", name };
-  else {
-    sessionStorage.removeItem(TOKEN_KEY);
-    sessionStorage.removeItem(USER_KEY);
-    visitor.value = { kind: "anyone" };
-  }
-}
-
-/** @throws {RequestFailure} */
-export async function logIn(name: string, password: string, keyspace = ""): Promise<void> {
-  const { token } = await call<{ readonly token: string }>(
-    "/v3/auth/authenticate",
-    { name, password },
-    { keyspace },
-  );
-  if (keyspace !== "") {
-    sessionStorage.setItem(`${TOKEN_KEY}/${keyspace}`, token);
-    lockedKeyspace.value = undefined;
-    return;
-  }
-  sessionStorage.setItem(TOKEN_KEY, token);
-  sessionStorage.setItem(USER_KEY, name);
-  visitor.value = { kind: "user", name };
-}
-
-export function logOut(reason = ""): void {
-  sessionStorage.clear();
-  lockedKeyspace.value = undefined;
-  visitor.value = { kind: "must-log-in", reason };
-}
-
 /** The time for a response also limits the time for its body. */
-async function answerOf<Answer>(response: Response): Promise<Answer> {
-  return response.json().catch(() => {
-    throw new RequestFailure("the response was incomplete");
-  }) as Promise<Answer>;
+function incomplete(): never {
+  throw new RequestFailure("the response was incomplete");
 }
 
 interface GatewayError {
   readonly message: string;
-  readonly code: number;
 }
 
 export async function send(
@@ -159,45 +80,33 @@ export async function send(
   init: RequestInit,
   { node = gateway.value, timeoutMs = REQUEST_MS, signal, keyspace = "" }: RequestOptions = {},
 ): Promise<Response> {
-  // The cluster's root may use a keyspace that has no users yet.
-  const token =
-    sessionStorage.getItem(`${TOKEN_KEY}/${keyspace}`) ?? sessionStorage.getItem(TOKEN_KEY);
-  const signals = Number.isFinite(timeoutMs) ? [AbortSignal.timeout(timeoutMs)] : [];
-  if (signal !== undefined) signals.push(signal);
+  const login = loginFor(keyspace);
   let response: Response;
   try {
     response = await fetch(`${node}${path}`, {
       ...init,
       headers: {
-        ...(token !== null && { authorization: token }),
+        ...(login && { authorization: login.token }),
         ...(keyspace !== "" && { "holdfast-keyspace": keyspace }),
       },
-      signal: AbortSignal.any(signals),
+      signal: AbortSignal.any([AbortSignal.timeout(timeoutMs), ...(signal ? [signal] : [])]),
     });
   } catch (error) {
     const isTimeout = error instanceof DOMException && error.name === "TimeoutError";
     throw new RequestFailure(isTimeout ? "the node did not respond in time" : "no response");
   }
   if (response.ok) return response;
-  const { message, code } = await errorOf(response);
-  const mustLogIn =
-    response.status === 401 || code === UNAUTHENTICATED || isEtcdError(message, "no-user");
-  if (mustLogIn) promptForLogin(keyspace, token);
-  throw new RequestFailure(plainMessage(message), code ?? response.status);
+  const message = await errorOf(response);
+  if (response.status === UNAUTHORIZED || isEtcdError(message, "no-user"))
+    requireLogin(keyspace, login);
+  throw new RequestFailure(plainMessage(message), response.status);
 }
 
-function promptForLogin(keyspace: string, token: string | null): void {
-  if (keyspace === "") return logOut(token === null ? "" : "Your login has expired. Log in again.");
-  sessionStorage.removeItem(`${TOKEN_KEY}/${keyspace}`);
-  lockedKeyspace.value = keyspace;
-}
-
-/** Reads the error of the gateway, of a stream, or of another route. */
-async function errorOf(response: Response): Promise<Partial<GatewayError> & { message: string }> {
-  const unknown = `the request failed with HTTP status ${response.status}`;
-  const body = (await response.json().catch(() => ({}))) as Partial<GatewayError> & {
+/** Reads the message of the gateway, of a stream, or of another route. */
+async function errorOf(response: Response): Promise<string> {
+  const { message, error } = (await response.json().catch(() => ({}))) as Partial<GatewayError> & {
     readonly error?: GatewayError | string;
   };
-  if (typeof body.error === "object") return body.error;
-  return { ...body, message: body.message ?? body.error ?? unknown };
+  if (typeof error === "object") return error.message;
+  return message ?? error ?? `the request failed with HTTP status ${response.status}`;
 }

@@ -1,58 +1,77 @@
 import type { FrequentClient } from "@holdfast/client";
 import { clientId, describePorts, topClients } from "@holdfast/health";
-import { useRef } from "preact/hooks";
 import { cluster } from "./cluster-poller.ts";
-import { distinctNodes } from "./cluster-state.ts";
-import { usePolled } from "./data/use-polled.ts";
+import { distinctNodes, isWorking } from "./cluster-state.ts";
 import { number } from "./format.ts";
-import { get, type RequestFailure } from "./requests.ts";
+import { RequestFailure } from "./request-failure.ts";
+import { get } from "./requests.ts";
+import { SourceNote } from "./source-note.tsx";
+import { useSource } from "./use-source.ts";
 
 /** The table leaves out a node that takes longer, in ms. */
 const TIMEOUT_MS = 2_000;
-const FORBIDDEN = 403;
+
+async function readClients(signal: AbortSignal) {
+  const nodes = distinctNodes(cluster.value).filter((node) => node.isUp || isWorking(node));
+  const responses = await Promise.all(
+    nodes.map(({ url }) =>
+      get<{ readonly clients: readonly FrequentClient[] }>("/console/clients", {
+        node: url,
+        timeoutMs: TIMEOUT_MS,
+        signal,
+      }).catch(() => undefined),
+    ),
+  );
+  const lists = responses.filter((found) => found !== undefined).map(({ clients }) => clients);
+  if (lists.length === 0) throw new RequestFailure("no node has listed its clients");
+  return {
+    clients: topClients(lists),
+    listed: new Set(lists.flat().map(clientId)).size,
+    missing: nodes.filter((_, at) => responses[at] === undefined).map(({ name }) => name),
+  };
+}
 
 /** The busiest clients of the keyspace `default`. Only the role `root` may see them. */
 export function TopClients() {
-  // Each rejection costs the node a round trip to the leader, so it is not asked again.
-  const forbidden = useRef(new Set<string>()).current;
-  const ask = (node: string): Promise<readonly FrequentClient[]> =>
-    get<{ clients: FrequentClient[] }>("/console/clients", { node, timeoutMs: TIMEOUT_MS }).then(
-      ({ clients }) => clients,
-      ({ code }: RequestFailure) => {
-        if (code === FORBIDDEN) forbidden.add(node);
-        return [];
-      },
-    );
-  const { answer: clients = [] } = usePolled(async () => {
-    const nodes = distinctNodes(cluster.value).filter(
-      ({ isUp, url }) => isUp && !forbidden.has(url),
-    );
-    return topClients(await Promise.all(nodes.map(({ url }) => ask(url))));
-  }, []);
-  if (clients.length === 0) return null;
+  const source = useSource(readClients, []);
+  const { clients = [], listed = 0, missing = [] } = source.value ?? {};
+  if (clients.length === 0 && missing.length === 0 && source.state !== "failed") return null;
   return (
     <section aria-labelledby="top-clients">
       <h2 id="top-clients">Top clients of the last 10 seconds</h2>
-      <div class="card table">
-        <table class="rows">
-          <thead>
-            <tr>
-              <th>Client</th>
-              <th>User</th>
-              <th>Host</th>
-              <th class="number">Reads/s</th>
-              <th class="number">Writes/s</th>
-              <th>Busiest ports</th>
-            </tr>
-          </thead>
-          <tbody>
-            {clients.map((client) => (
-              <ClientRow key={clientId(client)} client={client} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <SourceNote source={source} />
+      {missing.length > 0 && <p class="muted">The clients of {missing.join(", ")} are unknown.</p>}
+      {clients.length > 0 && <ClientTable clients={clients} />}
+      {listed > clients.length && (
+        <p class="list-total muted">
+          {clients.length} of at least {listed} clients
+        </p>
+      )}
     </section>
+  );
+}
+
+function ClientTable({ clients }: { readonly clients: readonly FrequentClient[] }) {
+  return (
+    <div class="card table">
+      <table class="rows">
+        <thead>
+          <tr>
+            <th>Client</th>
+            <th>User</th>
+            <th>Host</th>
+            <th class="number">Reads/s</th>
+            <th class="number">Writes/s</th>
+            <th>Busiest ports</th>
+          </tr>
+        </thead>
+        <tbody>
+          {clients.map((client) => (
+            <ClientRow key={clientId(client)} client={client} />
+          ))}
+        </tbody>
+      </table>
+    </div>
   );
 }
 

@@ -1,7 +1,14 @@
 import { pack } from "msgpackr";
 import { expect, test } from "vitest";
-import { bytesOf, fromBase64, keyName, prefixRange, textOf } from "../src/data/bytes.ts";
-import { differenceOf, editableText } from "../src/data/key-details.tsx";
+import {
+  bytesOf,
+  editableText,
+  fromBase64,
+  keyName,
+  prefixRange,
+  textOf,
+} from "../src/data/bytes.ts";
+import { differenceOf } from "../src/data/difference.ts";
 import { readableValues } from "../src/data/value-format.ts";
 
 test.each([

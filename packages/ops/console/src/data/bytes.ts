@@ -11,6 +11,11 @@ export function fromBase64(base64 = ""): Uint8Array {
   return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
 }
 
+/** Whether {@link toBase64} can return this text. */
+export function isBase64(text: string): boolean {
+  return /^([A-Za-z\d+/]{4})*([A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?$/.test(text);
+}
+
 export function toBase64(bytes: Uint8Array): string {
   let binary = "";
   for (const byte of bytes) binary += String.fromCharCode(byte);
@@ -25,6 +30,15 @@ export function textOf(bytes: Uint8Array): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Returns the text of a value that the editor would save unchanged. A text area removes carriage
+ * returns.
+ */
+export function editableText(value: Uint8Array): string | undefined {
+  const text = textOf(value);
+  return text?.includes("\r") ? undefined : text;
 }
 
 /** Returns a key for people: as text, or with `\xNN` for all bytes that are not ASCII. */

@@ -1,35 +1,19 @@
-import { useEffect, useState } from "preact/hooks";
-import { callChosen, RequestFailure, stream } from "../requests.ts";
-import { fromBase64 } from "./bytes.ts";
-
-/** One change of a key. */
-export interface KeyChange {
-  readonly revision: number;
-  /** `undefined` if the key was deleted. */
-  readonly value: Uint8Array | undefined;
-  /** The number of changes since the key was created. */
-  readonly version: number;
-  /** The id of its lease as a decimal number; `0` if it has none. */
-  readonly lease: string;
-}
+import { plainMessage } from "@holdfast/client/etcd-texts";
+import { RequestFailure } from "../request-failure.ts";
+import { stream } from "../requests.ts";
+import { type GatewayPair, type KeyVersion, versionOf } from "./key-state.ts";
+import { readRange } from "./read-range.ts";
+import type { ReadOptions } from "./use-chosen.ts";
 
 export interface KeyHistory {
   /** The newest first. */
-  readonly changes: readonly KeyChange[];
+  readonly changes: readonly KeyVersion[];
   /** The history is complete from this revision on. */
   readonly since: number;
-  /** Whether the current value is known. */
-  readonly isRead: boolean;
-  readonly failure: string;
-}
-
-/** A key-value pair as the JSON gateway returns it. */
-export interface GatewayPair {
-  readonly key: string;
-  readonly value?: string;
-  readonly mod_revision: string;
-  readonly version?: string;
-  readonly lease?: string;
+  /** The history is complete up to this revision. */
+  readonly until: number;
+  /** The cluster ID of the keyspace. */
+  readonly store: string;
 }
 
 interface WatchResponse {
@@ -41,94 +25,80 @@ interface WatchResponse {
   readonly events?: readonly { readonly type?: "DELETE"; readonly kv: GatewayPair }[];
 }
 
-/**
- * The history covers this many revisions of the store, and always the last change of a key that
- * exists.
- */
+/** The history covers this many revisions of the store, and the value that the key had before. */
 const REVISIONS = 100_000;
 const CHANGES_MAX = 100;
-/** A broken watch begins again after this time, in ms. */
-const RETRY_MS = 1_000;
-const NOTHING: KeyHistory = { changes: [], since: 0, isRead: false, failure: "" };
+/** The time for reading the past, in ms. */
+const READ_MS_MAX = 60_000;
+
+/** Reads the changes of a key, given as base64. Only those after `known` are transferred. */
+export async function readHistory(
+  key: string,
+  options: ReadOptions,
+  known?: KeyHistory,
+): Promise<KeyHistory> {
+  const { header, kvs = [] } = await readRange({ key, keys_only: true }, options);
+  const revision = Number(header.revision);
+  const store = header.cluster_id;
+  const oldest = Math.max(1, revision - REVISIONS);
+  const last = known?.store === store && known.until >= oldest ? known : undefined;
+  if (last !== undefined) {
+    if (revision <= last.until) return last;
+    // A key that does not exist may have been created and deleted meanwhile.
+    const isUnchanged = kvs.some(({ mod_revision }) => Number(mod_revision) <= last.until);
+    if (isUnchanged) return { ...last, until: revision };
+  }
+  let after = last?.until ?? oldest;
+  let read = await changesAfter(key, after, options);
+  while ("compacted" in read) {
+    after = read.compacted;
+    read = await changesAfter(key, after, options);
+  }
+  const earlier = after === last?.until ? last : await beginningAt(key, after, options);
+  const all = [...read.changes, ...earlier.changes];
+  const changes = all.slice(0, CHANGES_MAX);
+  const since = all.length > CHANGES_MAX ? (changes.at(-1)?.revision ?? 0) : earlier.since;
+  return { changes, since, until: read.until, store };
+}
+
+/** A compaction keeps the value that a key had then, but no watch reports it. */
+async function beginningAt(
+  key: string,
+  revision: number,
+  options: ReadOptions,
+): Promise<Pick<KeyHistory, "changes" | "since">> {
+  const { kvs = [] } = await readRange({ key, revision }, options);
+  const changes = kvs.map(versionOf);
+  return { changes, since: changes[0]?.revision ?? revision };
+}
 
 /**
- * Follows the past and future changes of a key with one watch that begins at an old revision. `key`
- * is base64.
+ * Watches a key until the node reports that the watch has caught up. A watch that stayed open would
+ * block one of the browser's six connections, and would be silent if its node froze.
  */
-export function useKeyHistory(key: string): KeyHistory {
-  const [history, setHistory] = useState(NOTHING);
-  useEffect(() => {
-    const ended = new AbortController();
-    setHistory(NOTHING);
-    void follow(key, ended.signal, setHistory);
-    return () => ended.abort();
-  }, [key]);
-  return history;
-}
-
-type Show = (change: (history: KeyHistory) => KeyHistory) => void;
-
-async function follow(key: string, signal: AbortSignal, show: Show): Promise<void> {
-  let compacted = 0;
-  while (!signal.aborted) {
-    const found = await watch(key, signal, show, compacted).catch((failure: Error) => {
-      if (!signal.aborted) show((last) => ({ ...last, failure: failure.message }));
-      return undefined;
-    });
-    if (found !== undefined) compacted = found;
-    else await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-  }
-}
-
-/** Returns the compact revision if the store has compacted more than `compacted`. */
-async function watch(
+async function changesAfter(
   key: string,
-  signal: AbortSignal,
-  show: Show,
-  compacted: number,
-): Promise<number | undefined> {
-  const { header, kvs = [] } = await callChosen<{
-    readonly header: { readonly revision: string };
-    readonly kvs?: readonly GatewayPair[];
-  }>("/v3/kv/range", { key, serializable: true });
-  const revision = Number(header.revision);
-  const current = kvs.map((kv) => changeOf({ kv }));
-  // Reading the past may take long, so the value comes first.
-  show(() => ({ changes: current, since: revision, isRead: true, failure: "" }));
-  const lastChange = current[0]?.revision;
-  const since = Math.max(compacted + 1, Math.min(lastChange ?? revision, revision - REVISIONS));
-  let changes: readonly KeyChange[] = [];
-  const request = { create_request: { key, start_revision: since } };
-  for await (const response of stream<WatchResponse>("/v3/watch", request, signal)) {
-    const compactRevision = Number(response.compact_revision ?? 0);
-    if (compactRevision > compacted) return compactRevision;
+  after: number,
+  options: ReadOptions,
+): Promise<Pick<KeyHistory, "changes" | "until"> | { readonly compacted: number }> {
+  // Starting at `after` itself proves that the store still has that revision.
+  const requests = [{ create_request: { key, start_revision: after } }, { progress_request: {} }];
+  const responses = stream<WatchResponse>("/v3/watch", requests, {
+    ...options,
+    timeoutMs: READ_MS_MAX,
+  });
+  let changes: readonly KeyVersion[] = [];
+  for await (const { header, events, ...response } of responses) {
+    if (response.compact_revision) return { compacted: Number(response.compact_revision) };
     if (response.canceled)
-      throw new RequestFailure(response.cancel_reason ?? "the watch was closed");
-    const newest = (response.events ?? []).map(changeOf).toReversed();
-    changes = [...newest, ...changes].slice(0, CHANGES_MAX);
-    const [latest] = changes;
-    const oldest = changes.length === CHANGES_MAX ? (changes.at(-1)?.revision ?? since) : since;
-    if (latest !== undefined && isCurrent(latest, { lastChange, revision })) {
-      show(() => ({ changes, since: oldest, isRead: true, failure: "" }));
-    }
+      throw new RequestFailure(plainMessage(response.cancel_reason ?? "the watch was closed"));
+    if (response.created) continue;
+    if (events === undefined) return { changes, until: Math.max(after, Number(header.revision)) };
+    const newest = events
+      .map(({ type, kv }) => ({ ...versionOf(kv), ...(type === "DELETE" && { value: undefined }) }))
+      .filter(({ revision }) => revision > after);
+    // One more than is shown tells the caller that the list is cut.
+    changes = [...newest.reverse(), ...changes].slice(0, CHANGES_MAX + 1);
   }
-  return undefined;
-}
-
-/** Whether a change is the latest one, and not one of the past that the watch is still reading. */
-function isCurrent(
-  change: KeyChange,
-  read: { readonly lastChange: number | undefined; readonly revision: number },
-): boolean {
-  if (read.lastChange !== undefined) return change.revision >= read.lastChange;
-  return change.value === undefined || change.revision > read.revision;
-}
-
-function changeOf({ type, kv }: { readonly type?: "DELETE"; readonly kv: GatewayPair }): KeyChange {
-  return {
-    revision: Number(kv.mod_revision),
-    value: type === "DELETE" ? undefined : fromBase64(kv.value),
-    version: Number(kv.version ?? 0),
-    lease: kv.lease ?? "0",
-  };
+  throw new RequestFailure("the watch was closed");
 }

@@ -1,19 +1,21 @@
 import { byteCount, Semaphore } from "@holdfast/base";
-import { useRef, useState } from "preact/hooks";
-import { linkToData } from "../address.ts";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { address, linkToData, replaceAddress } from "../address.ts";
 import { cluster } from "../cluster-poller.ts";
-import { keyCount, number } from "../format.ts";
-import { call, chosenKeyspace, gateway } from "../requests.ts";
-import { fromBase64, keyName, textOf } from "./bytes.ts";
+import { keyCount, number, timeOfDay } from "../format.ts";
+import { call, gateway } from "../requests.ts";
+import { SourceNote } from "../source-note.tsx";
+import { fromBase64, isBase64, keyName, textOf } from "./bytes.ts";
 import { KeyRow } from "./key-row.tsx";
-import { AS_LAST_SEEN, chosenHasLeader } from "./leader.ts";
-import { usePolled } from "./use-polled.ts";
+import { useChosen, WITHOUT_LEADER } from "./use-chosen.ts";
 
 const ENTRIES_AT_FIRST = 100;
 /** The most that a node returns. */
 const ENTRIES_MAX = 1_000;
 /** A folder pauses this many times as long as its measurement took, to keep the node's load low. */
 const PAUSE_FACTOR = 20;
+/** The tree tells the time of its measurement if it pauses longer than this, in ms. */
+const DATED_AFTER_MS = 5_000;
 /** A node groups longer keys by this many bytes, and cannot measure such a prefix. */
 const PREFIX_BYTES_MAX = 1_024;
 const MEASURE_MS_MAX = 600_000;
@@ -51,17 +53,20 @@ interface Place {
 /** All keys as folders, with their counts and sizes. */
 export function KeyTree({ selected }: { readonly selected: string }) {
   const folder = useFolder("");
-  const { total = {}, partial, estimated, stale } = folder.answer ?? {};
+  const { source } = folder;
+  const { total = {}, partial, estimated, tookMs = 0 } = source.value ?? {};
+  const isDated = source.state === "live" && PAUSE_FACTOR * tookMs > DATED_AFTER_MS;
   return (
     <>
+      <SourceNote source={source} denied="You do not have permission to read any key." />
       <p class="muted count">
         <span>
-          {folder.answer && (
+          {source.value && (
             <>
               {keyCount(Number(total.keys ?? 0))}
               {partial && " that you may read"}, {sizeText(total)}
               {estimated && " (estimated)"}
-              {chosenHasLeader() && !stale ? "" : AS_LAST_SEEN}
+              {isDated && source.readAt && `, measured at ${timeOfDay(source.readAt)}`}
             </>
           )}
         </span>
@@ -81,10 +86,9 @@ function useFolder(prefix: string) {
   const node = gateway.value;
   const { nodes } = cluster.value;
   const isUp = nodes.length === 0 || nodes.some((one) => one.url === node && one.isUp);
-  const polled = usePolled(
-    (signal) => {
-      const timeoutMs = isUp ? MEASURE_MS_MAX : undefined;
-      const options = { node, keyspace: chosenKeyspace(), timeoutMs, signal };
+  const source = useChosen(
+    (given) => {
+      const options = { ...given, node, timeoutMs: isUp ? MEASURE_MS_MAX : undefined };
       return MEASUREMENTS.run(async (): Promise<Measured> => {
         const since = performance.now();
         const answer = await call<object>("/v3/holdfast/prefixes", { prefix, limit }, options);
@@ -93,27 +97,25 @@ function useFolder(prefix: string) {
         return { ...answer, tookMs: Math.min(before, lastMs.current) };
       });
     },
-    [prefix, limit, node, isUp],
-    ({ tookMs }) => PAUSE_FACTOR * tookMs,
+    [limit, isUp],
+    {
+      pauseMsAfter: ({ tookMs }) => PAUSE_FACTOR * tookMs,
+      whyStale: ({ stale }) => (stale ? WITHOUT_LEADER : undefined),
+    },
   );
-  return { ...polled, showMore: limit < ENTRIES_MAX ? () => setLimit(ENTRIES_MAX) : undefined };
+  return { source, showMore: limit < ENTRIES_MAX ? () => setLimit(ENTRIES_MAX) : undefined };
 }
 
 function Entries({
-  folder: { answer, failure, showMore },
+  folder: { source, showMore },
   prefix,
   selected,
 }: Place & { readonly folder: ReturnType<typeof useFolder> }) {
+  const answer = source.value;
   const omitted = Number(answer?.omitted ?? 0);
   const text = textOf(fromBase64(prefix));
   return (
     <>
-      {failure !== "" && (
-        <li class="note">
-          <span role="alert">{failure}</span>
-        </li>
-      )}
-      {failure === "" && answer === undefined && <li class="note muted">Measuring…</li>}
       {answer?.largest?.toSorted(foldersFirst).map((entry) => (
         <TreeEntry
           key={`${entry.is_key} ${entry.prefix}`}
@@ -152,7 +154,10 @@ function Entries({
 
 function TreeEntry({ entry, prefix: parent, selected }: Place & { readonly entry: Entry }) {
   const { prefix, size } = entry;
-  const [isOpen, setOpen] = useState(() => contains(prefix, selected));
+  const isOpen = openFolders().includes(prefix);
+  useEffect(() => {
+    if (!entry.is_key && !isOpen && contains(prefix, selected)) setOpen(prefix, true);
+  }, []);
   const bytes = fromBase64(prefix);
   const name = bytes.subarray(prefix === parent ? 0 : atob(parent).length);
   const keys = Number(size.keys ?? 0);
@@ -185,7 +190,12 @@ function TreeEntry({ entry, prefix: parent, selected }: Place & { readonly entry
   }
   return (
     <li>
-      <button type="button" class="row" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <button
+        type="button"
+        class="row"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(prefix, !isOpen)}
+      >
         {cells}
       </button>
       {isOpen && <OpenFolder prefix={prefix} selected={selected} />}
@@ -194,20 +204,36 @@ function TreeEntry({ entry, prefix: parent, selected }: Place & { readonly entry
 }
 
 function OpenFolder({ prefix, selected }: Place) {
+  const folder = useFolder(prefix);
   return (
     <ul>
-      <Entries folder={useFolder(prefix)} prefix={prefix} selected={selected} />
+      {folder.source.state !== "live" && (
+        <li class="note">
+          <SourceNote source={folder.source} />
+        </li>
+      )}
+      <Entries folder={folder} prefix={prefix} selected={selected} />
     </ul>
   );
 }
 
+/** The URL lists the open folders, so that a reload or a link shows the same tree. */
+function openFolders(): readonly string[] {
+  return address.value.parameters.get("open")?.split(".") ?? [];
+}
+
+/** Closing a folder also closes the folders in it. */
+function setOpen(prefix: string, isOpen: boolean): void {
+  const open = isOpen
+    ? [...openFolders(), prefix]
+    : openFolders().filter((folder) => !contains(prefix, folder));
+  const parameters = Object.fromEntries(address.value.parameters);
+  replaceAddress(linkToData({ ...parameters, open: open.join(".") }));
+}
+
+/** `key` comes from the URL, which may be mistyped. */
 function contains(prefix: string, key: string): boolean {
-  try {
-    return atob(key).startsWith(atob(prefix));
-  } catch {
-    // The key comes from the URL, which may be mistyped.
-    return false;
-  }
+  return isBase64(key) && atob(key).startsWith(atob(prefix));
 }
 
 /** By name and not by size, so that rows stay in place while their sizes change. */

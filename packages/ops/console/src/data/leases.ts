@@ -1,36 +1,34 @@
-import { callChosen } from "../requests.ts";
+import { call, type RequestOptions } from "../requests.ts";
 
+/** The gateway omits zeros. */
 export interface Lease {
   readonly ID: string;
   /** The seconds that are left; -1 if it has just ended. */
-  readonly TTL: string;
-  readonly grantedTTL: string;
+  readonly TTL?: string;
+  readonly grantedTTL?: string;
   /** As base64. */
   readonly keys?: readonly string[];
 }
 
-/** The leases that one call of {@link readLeases} reads, each with a request. */
-export const LEASES_READ = 50;
+/** The rows that a list of leases or locks shows at first, and that "Show more" adds. */
+export const ROWS_PER_STEP = 50;
+/** Each row costs a request or two in every refresh. */
+export const ROWS_MAX = 500;
 
-/** Reads the leases from the position `first` on. */
-export async function readLeases(
-  first = 0,
-): Promise<{ readonly leases: readonly Lease[]; readonly total: number }> {
-  const { leases: all = [] } = await callChosen<{
-    readonly leases?: readonly { readonly ID: string }[];
-  }>("/v3/lease/leases", {});
-  const leases = await Promise.all(
-    all.slice(first, first + LEASES_READ).map(({ ID }) => readLease(ID)),
+export const LEASES_DENIED =
+  "This list needs permission to read all keys that have a lease, and your roles do not cover them. Under “Keys”, each key that you may read shows its lease.";
+
+export async function readLeaseIds(options: RequestOptions): Promise<readonly string[]> {
+  const { leases = [] } = await call<{ readonly leases?: readonly Lease[] }>(
+    "/v3/lease/leases",
+    {},
+    options,
   );
-  return { leases: leases.filter(isActive), total: all.length };
+  return leases.map(({ ID }) => ID);
 }
 
-export function readLease(id: string): Promise<Lease> {
-  return callChosen<Lease>("/v3/lease/timetolive", { ID: id, keys: true });
-}
-
-export function isActive({ TTL = "0" }: Lease): boolean {
-  return Number(TTL) >= 0;
+export function readLease(id: string, options: RequestOptions): Promise<Lease> {
+  return call<Lease>("/v3/lease/timetolive", { ID: id, keys: true }, options);
 }
 
 /** Leases have the same names as in the output of `holdfast lease list`. */

@@ -1,26 +1,56 @@
 import { useState } from "preact/hooks";
 import { linkToData } from "../address.ts";
 import { number } from "../format.ts";
+import { ListTotal } from "../list-total.tsx";
+import { SourceNote } from "../source-note.tsx";
 import { TimeLeft } from "./lease-list.tsx";
-import { leaseName } from "./leases.ts";
-import { type Claim, LockReader } from "./lock-reader.ts";
-import { usePolled } from "./use-polled.ts";
+import { LEASES_DENIED, leaseName, ROWS_MAX, ROWS_PER_STEP } from "./leases.ts";
+import { type Claim, LEASES_SEARCHED, LockReader, type Locks } from "./lock-reader.ts";
+import { useChosen } from "./use-chosen.ts";
 
 /** Shows who holds which lock, and who waits for it. */
 export function LockList() {
   const [reader] = useState(() => new LockReader());
-  const { answer, failure } = usePolled(() => reader.read(), []);
-  if (failure !== "") return <p role="alert">{failure}</p>;
-  if (answer === undefined) return null;
-  const { locks, isComplete } = answer;
-  if (locks.length === 0) {
+  const [limit, setLimit] = useState(ROWS_PER_STEP);
+  const source = useChosen((options) => reader.read(limit, options), [limit]);
+  const found = source.value;
+  const showMore = limit < ROWS_MAX ? () => setLimit(limit + ROWS_PER_STEP) : undefined;
+  return (
+    <>
+      <SourceNote source={source} denied={LEASES_DENIED} />
+      {found && <SearchNote found={found} />}
+      {found && found.total > 0 && <LockTable found={found} showMore={showMore} />}
+    </>
+  );
+}
+
+/** Says which locks the list may lack. */
+function SearchNote({ found: { total, leaseCount, unsearched } }: { readonly found: Locks }) {
+  if (leaseCount > LEASES_SEARCHED) {
     return (
-      <p class="card empty muted">
-        {isComplete ? "No locks are held. To try one: " : "Searching the leases for locks…"}
-        {isComplete && <code>holdfast lock deploy</code>}
+      <p class="muted">
+        {number(total)} found.{" "}
+        {unsearched > 0
+          ? `There may be more: ${number(unsearched)} of ${number(leaseCount)} leases are not searched yet.`
+          : `A new lock may be missing: each refresh searches ${LEASES_SEARCHED} of the ${number(leaseCount)} leases.`}
       </p>
     );
   }
+  if (total > 0) return null;
+  return (
+    <p class="card empty muted">
+      No locks are held. To try one: <code>holdfast lock deploy</code>
+    </p>
+  );
+}
+
+function LockTable({
+  found: { locks, total },
+  showMore,
+}: {
+  readonly found: Locks;
+  readonly showMore: (() => void) | undefined;
+}) {
   return (
     <div class="card table">
       <table class="rows">
@@ -60,7 +90,7 @@ export function LockList() {
           ))}
         </tbody>
       </table>
-      {!isComplete && <p class="muted empty">Searching the leases for more locks…</p>}
+      <ListTotal shown={locks.length} total={total} noun="locks" showMore={showMore} />
     </div>
   );
 }

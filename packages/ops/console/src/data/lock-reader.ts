@@ -1,7 +1,8 @@
-import { callChosen } from "../requests.ts";
 import { bytesOf, fromBase64, prefixRange, textOf } from "./bytes.ts";
-import type { GatewayPair } from "./key-history.ts";
-import { isActive, LEASES_READ, type Lease, readLease, readLeases } from "./leases.ts";
+import { type GatewayPair, NO_LEASE } from "./key-state.ts";
+import { type Lease, readLease, readLeaseIds } from "./leases.ts";
+import { readRange } from "./read-range.ts";
+import type { ReadOptions } from "./use-chosen.ts";
 
 /** A client that holds a lock, or waits for it. */
 export interface Claim {
@@ -23,59 +24,59 @@ export interface LockQueue {
   readonly waitingCount: number;
 }
 
-const LOCKS_MAX = 50;
+export interface Locks {
+  /** The first ones by name. */
+  readonly locks: readonly LockQueue[];
+  /** The number of locks found so far. */
+  readonly total: number;
+  readonly leaseCount: number;
+  /** The number of leases that were never searched. */
+  readonly unsearched: number;
+}
+
+/** The leases that one read searches, each with a request. */
+export const LEASES_SEARCHED = 50;
 const WAITING_MAX = 10;
-const NO_LEASE = "0";
 
 /**
  * Finds the locks and elections of etcd's clients and of the SDK. Each client has a key
  * `NAME/LEASE`, with the id of its lease in hex, and the oldest key holds the lock.
  */
 export class LockReader {
-  readonly #names = new Set<string>();
-  #nextLease = 0;
-  #isComplete = false;
+  /** The names of the locks of each lease. The lease that was searched longest ago comes first. */
+  readonly #names = new Map<string, readonly string[]>();
 
-  /**
-   * Reads the known locks, and searches some leases for more of them. All are known once
-   * `isComplete` is true.
-   */
-  async read(): Promise<{ readonly locks: readonly LockQueue[]; readonly isComplete: boolean }> {
-    const { leases, total } = await readLeases(this.#nextLease);
-    for (const name of leases.flatMap(lockNames)) this.#names.add(name);
-    this.#nextLease += LEASES_READ;
-    if (this.#nextLease >= total) {
-      this.#nextLease = 0;
-      this.#isComplete = true;
+  /** Searches some leases for locks, the new ones first, and reads up to `limit` known locks. */
+  async read(limit: number, options: ReadOptions): Promise<Locks> {
+    const ids = new Set(await readLeaseIds(options));
+    for (const id of this.#names.keys()) if (!ids.has(id)) this.#names.delete(id);
+    const due = [...ids.difference(this.#names), ...this.#names.keys()].slice(0, LEASES_SEARCHED);
+    for (const lease of await Promise.all(due.map((id) => readLease(id, options)))) {
+      this.#names.delete(lease.ID);
+      this.#names.set(lease.ID, lockNames(lease));
     }
-    const names = [...this.#names].sort().slice(0, LOCKS_MAX);
-    const locks = await Promise.all(names.map((name) => this.#readLock(name)));
+    const names = [...new Set([...this.#names.values()].flat())].sort();
+    const read = await Promise.all(names.slice(0, limit).map((name) => readLock(name, options)));
+    const locks = read.filter((lock) => lock !== undefined);
     return {
-      locks: locks.filter((lock) => lock !== undefined),
-      isComplete: this.#isComplete,
+      locks,
+      total: names.length - (read.length - locks.length),
+      leaseCount: ids.size,
+      unsearched: ids.size - this.#names.size,
     };
   }
+}
 
-  async #readLock(name: string): Promise<LockQueue | undefined> {
-    const { kvs = [], count } = await callChosen<{
-      readonly kvs?: readonly GatewayPair[];
-      readonly count?: string;
-    }>("/v3/kv/range", {
-      ...prefixRange(bytesOf(`${name}/`)),
-      sort_target: "CREATE",
-      sort_order: "ASCEND",
-      limit: 1 + WAITING_MAX,
-    });
-    const [holder, ...waiting] = kvs.map(claimOf);
-    if (holder === undefined) {
-      this.#names.delete(name);
-      return undefined;
-    }
-    const holderLease = holder.lease === NO_LEASE ? undefined : await readLease(holder.lease);
-    // The next call sees the next holder.
-    if (holderLease !== undefined && !isActive(holderLease)) return undefined;
-    return { name, holder, holderLease, waiting, waitingCount: Number(count) - 1 };
-  }
+/** Returns `undefined` if the lock is free. */
+async function readLock(name: string, options: ReadOptions): Promise<LockQueue | undefined> {
+  const oldestFirst = { sort_target: "CREATE", sort_order: "ASCEND", limit: 1 + WAITING_MAX };
+  const request = { ...prefixRange(bytesOf(`${name}/`)), ...oldestFirst };
+  const { kvs = [], count } = await readRange(request, options);
+  const [holder, ...waiting] = kvs.map(claimOf);
+  if (holder === undefined) return undefined;
+  const holderLease =
+    holder.lease === NO_LEASE ? undefined : await readLease(holder.lease, options);
+  return { name, holder, holderLease, waiting, waitingCount: Number(count) - 1 };
 }
 
 function claimOf({ key, lease = NO_LEASE, value }: GatewayPair): Claim {

@@ -24,8 +24,13 @@ test("tells the second in which a revision was created", () => {
 test("tells no exact time for revisions that no node has seen arrive", () => {
   const cluster = clusterWith([3, 3, 4]);
 
-  expect(whenCreatedExactly(2, cluster).replace(timeOfDay(100_000), "TIME")).toMatchInlineSnapshot(
+  expect(whenCreatedExactly(2, cluster)?.replace(timeOfDay(100_000), "TIME")).toMatchInlineSnapshot(
     `"before TIME"`,
   );
   expect(whenCreatedExactly(5, cluster)).toMatchInlineSnapshot(`"just now"`);
+});
+
+test("tells no time without a node that is up to date", () => {
+  expect(whenCreated(5, { nodes: [] })).toBeUndefined();
+  expect(whenCreated(5, clusterWith([3, 4, 0]))).toBeUndefined();
 });

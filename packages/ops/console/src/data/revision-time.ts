@@ -1,13 +1,13 @@
 import type { ClusterState } from "../cluster-state.ts";
 import { AGO_MS_MAX, ago, timeOfDay } from "../format.ts";
 
-/** Says when a revision was created, such as `5 min ago`. */
-export function whenCreated(revision: number, cluster: ClusterState): string {
+/** Says when a revision was created, such as `5 min ago`; `undefined` if no node knows. */
+export function whenCreated(revision: number, cluster: ClusterState): string | undefined {
   return describeTime(revision, cluster, ago);
 }
 
 /** Says when a revision was created, with the time of day, such as `at 14:03:59 (5 min ago)`. */
-export function whenCreatedExactly(revision: number, cluster: ClusterState): string {
+export function whenCreatedExactly(revision: number, cluster: ClusterState): string | undefined {
   return describeTime(revision, cluster, (ms) =>
     // After an hour, `ago` returns the time or the date itself.
     Date.now() - ms < AGO_MS_MAX ? `at ${timeOfDay(ms)} (${ago(ms)})` : ago(ms),
@@ -22,7 +22,7 @@ function describeTime(
   revision: number,
   { nodes }: ClusterState,
   format: (ms: number) => string,
-): string {
+): string | undefined {
   const seconds: number[] = [];
   let oldest = Number.POSITIVE_INFINITY;
   for (const { load } of nodes) {
@@ -33,5 +33,7 @@ function describeTime(
     else if (at >= 0) oldest = Math.min(oldest, second);
   }
   if (seconds.length > 0) return format(Math.min(...seconds) * 1_000);
-  return Number.isFinite(oldest) ? `before ${timeOfDay(oldest * 1_000)}` : "just now";
+  if (Number.isFinite(oldest)) return `before ${timeOfDay(oldest * 1_000)}`;
+  // The revision is newer than the last second of a node that is up to date.
+  return nodes.some(({ isUp, load }) => isUp && load.at(-1)?.[7]) ? "just now" : undefined;
 }

@@ -1,6 +1,7 @@
 import { cluster } from "../cluster-poller.ts";
 import type { SeenNode } from "../cluster-state.ts";
-import { get, RequestFailure, send } from "../requests.ts";
+import { RequestFailure } from "../request-failure.ts";
+import { get, send } from "../requests.ts";
 
 /**
  * Every fault ends by itself after this time, in ms, so that nobody has to repair a forgotten one.
@@ -45,8 +46,8 @@ function ownFaults({ links, disk }: Faults): OwnFaults {
 }
 
 /** The nodes whose processes can be killed: those that `holdfast up` runs. */
-export async function supervisedNodes(): Promise<readonly string[]> {
-  return (await get<{ readonly nodes: readonly string[] }>("/faults/processes")).nodes;
+export async function supervisedNodes(signal: AbortSignal): Promise<readonly string[]> {
+  return (await get<{ readonly nodes: readonly string[] }>("/faults/processes", { signal })).nodes;
 }
 
 /**
@@ -74,7 +75,7 @@ export async function replaceProcessFault(
     } catch (error) {
       if (!(error instanceof RequestFailure)) throw error;
       // A node that is killed by its own request cannot respond.
-      if (error.code === undefined && node.name === name) return;
+      if (error.status === undefined && node.name === name) return;
       last = error;
     }
   }

@@ -1,5 +1,6 @@
 import { cluster } from "../cluster-poller.ts";
-import { call, RequestFailure } from "../requests.ts";
+import { RequestFailure } from "../request-failure.ts";
+import { call } from "../requests.ts";
 
 /** The load ends by itself after this time, in ms. */
 export const LOAD_MS_MAX = 300_000;

@@ -1,6 +1,13 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { cluster } from "../cluster-poller.ts";
-import { bestReport, leaderOf, roleOf, type SeenNode, summaryOf } from "../cluster-state.ts";
+import {
+  clusterSource,
+  distinctNodes,
+  leaderOf,
+  roleOf,
+  type SeenNode,
+  summaryOf,
+} from "../cluster-state.ts";
 import { duration, number } from "../format.ts";
 import { LatencyChart, type Mark } from "../lab/latency-chart.tsx";
 import {
@@ -12,9 +19,11 @@ import {
   supervisedNodes,
 } from "../lab/node-faults.ts";
 import { WriteLoad } from "../lab/write-load.ts";
-import { RequestFailure } from "../requests.ts";
+import { RequestFailure } from "../request-failure.ts";
+import { SourceNote } from "../source-note.tsx";
 import { StateIcon } from "../state-icon.tsx";
 import { useKeptFocus } from "../use-kept-focus.ts";
+import { useSource } from "../use-source.ts";
 
 const FRAME_MS = 100;
 const NO_FAULTS: OwnFaults = { isCutOff: false, isSlow: false };
@@ -26,15 +35,12 @@ export function ChaosLab() {
   const state = cluster.value;
   const [load, setLoad] = useState<WriteLoad>();
   const [marks, setMarks] = useState<readonly Mark[]>([]);
-  const [supervised, setSupervised] = useState<readonly string[]>([]);
+  const supervised = useSource(supervisedNodes, []);
   const [problem, setProblem] = useState("");
   const leader = leaderOf(state);
   const note = (kind: Mark["kind"], text: string): void =>
     setMarks((before) => [...before, { at: performance.now(), kind, text }]);
 
-  useEffect(() => {
-    supervisedNodes().then(setSupervised, (failure: Error) => setProblem(failure.message));
-  }, []);
   useEffect(() => () => load?.end(), [load]);
   const leaderName = leader?.isUp === true ? leader.name : undefined;
   const lastLeader = useRef(leaderName);
@@ -59,7 +65,8 @@ export function ChaosLab() {
     });
   };
   const { state: kind, sentence, detail } = summaryOf(state);
-  const anyUp = bestReport(state) !== undefined;
+  const source = clusterSource(state);
+  if (source.value === undefined) return <SourceNote source={source} />;
   return (
     <div class="lab">
       <section class="summary" aria-live="polite">
@@ -67,7 +74,7 @@ export function ChaosLab() {
         <div>
           <h1>{sentence}</h1>
           <p>
-            {anyUp
+            {source.state === "live"
               ? detail
               : "Only a running node can start the others. All nodes restart automatically within a minute."}
           </p>
@@ -77,20 +84,21 @@ export function ChaosLab() {
       {problem !== "" && <p role="alert">{problem}</p>}
       <section>
         <h2>Break something</h2>
+        {supervised.value === undefined && <SourceNote source={supervised} />}
         <div class="victims">
-          {state.nodes.map((node) => (
+          {distinctNodes(state).map((node) => (
             <NodeCard
               key={node.name}
               node={node}
-              role={roleOf(node, leader)}
-              isSupervised={supervised.includes(node.name)}
+              role={roleOf(node, state)}
+              isSupervised={supervised.value?.includes(node.name)}
               inject={inject}
             />
           ))}
         </div>
         <p class="muted">
           Every fault expires after a minute.
-          {supervised.length === 0 &&
+          {supervised.value?.length === 0 &&
             " This page can only kill and pause nodes started by “holdfast up --enable-faults”."}
         </p>
       </section>
@@ -135,7 +143,7 @@ function LoadPanel(props: {
     <section ref={place} class="card lab-load">
       <div class="lab-figures">
         <p class={lost === 0 ? "is-good" : "is-bad"}>
-          <strong>Acknowledged writes lost: {lost}</strong>
+          <strong>Acknowledged writes lost: {checked === undefined ? "–" : lost}</strong>
           <span>
             {checked === undefined
               ? "The first check will run shortly."
@@ -170,16 +178,18 @@ function median(values: readonly number[]): number {
 function NodeCard(props: {
   readonly node: SeenNode;
   readonly role: string;
-  readonly isSupervised: boolean;
+  /** `undefined` while that is unknown. */
+  readonly isSupervised: boolean | undefined;
   readonly inject: (text: string, work: () => Promise<unknown>) => void;
 }) {
   const { node, role, isSupervised, inject } = props;
   const { name, isUp } = node;
   const place = useKeptFocus("button");
   const [own, setOwn] = useState<OwnFaults>(NO_FAULTS);
-  // Another browser may have injected faults, and they end by themselves.
+  // Another browser may have injected faults, and they end by themselves. After a failed read, the
+  // next report starts another.
   useEffect(() => {
-    if (isUp) readFaults(node).then(setOwn, () => setOwn(NO_FAULTS));
+    if (isUp) readFaults(node).then(setOwn, () => undefined);
   }, [node.report]);
   const replace = (text: string, change: Partial<OwnFaults>) => () =>
     inject(text, async () => setOwn(await replaceFaults(node, { ...own, ...change })));
@@ -246,7 +256,8 @@ function NodeCard(props: {
               Bring it back
             </button>
           )}
-          <small>{isSupervised ? "It also restarts automatically." : "Restart its process."}</small>
+          {isSupervised === true && <small>It also restarts automatically.</small>}
+          {isSupervised === false && <small>Restart its process.</small>}
         </div>
       )}
     </article>

@@ -1,20 +1,21 @@
 import { useState } from "preact/hooks";
-import { address, linkTo, linkToData } from "../address.ts";
+import { address, chosenKeyspace, linkTo, linkToData } from "../address.ts";
 import { cluster } from "../cluster-poller.ts";
 import { keyspacesOf } from "../cluster-state.ts";
-import { bytesOf, fromBase64, keyName, prefixRange, toBase64 } from "../data/bytes.ts";
+import { bytesOf, fromBase64, isBase64, keyName, prefixRange, toBase64 } from "../data/bytes.ts";
 import { KeyDetails } from "../data/key-details.tsx";
-import type { GatewayPair } from "../data/key-history.ts";
 import { KeyRow } from "../data/key-row.tsx";
 import { KeyTree } from "../data/key-tree.tsx";
-import { AS_LAST_SEEN, chosenHasLeader } from "../data/leader.ts";
 import { LeaseList } from "../data/lease-list.tsx";
 import { LockList } from "../data/lock-list.tsx";
+import { readRange } from "../data/read-range.ts";
 import { whenCreated } from "../data/revision-time.ts";
-import { usePolled } from "../data/use-polled.ts";
+import { useChosen } from "../data/use-chosen.ts";
 import { keyCount, number } from "../format.ts";
-import { Login } from "../login.tsx";
-import { callChosen, chosenKeyspace, lockedKeyspace } from "../requests.ts";
+import { ListTotal } from "../list-total.tsx";
+import { LoginForm } from "../login-form.tsx";
+import { lockedKeyspaces, logins } from "../logins.ts";
+import { SourceNote } from "../source-note.tsx";
 
 const KEYS_PER_STEP = 100;
 
@@ -24,20 +25,15 @@ const KINDS = [
   { kind: "locks", title: "Locks" },
 ] as const;
 
-interface Keys {
-  readonly kvs?: readonly GatewayPair[];
-  readonly count?: string;
-}
-
 export function Data() {
   const { parameters } = address.value;
   const prefix = parameters.get("prefix") ?? "";
   const keyspace = chosenKeyspace();
-  const isLocked = lockedKeyspace.value === keyspace;
-  const shown = parameters.get("kind") ?? "";
+  const isLocked = lockedKeyspaces.value.has(keyspace);
+  const shown = KINDS.find(({ kind }) => kind === parameters.get("kind"))?.kind ?? "";
   return (
     <>
-      <div class="section-head">
+      <div class="section-head data-head">
         <h1>Data</h1>
         <KeyspaceChoice keyspace={keyspace} kind={shown} />
         <nav class="choice" aria-label="Data type">
@@ -53,9 +49,7 @@ export function Data() {
         </nav>
       </div>
       {isLocked ? (
-        <div class="log-in">
-          <Login keyspace={keyspace} />
-        </div>
+        <LoginForm key={keyspace} keyspace={keyspace} />
       ) : (
         <Content
           key={keyspace}
@@ -71,7 +65,9 @@ export function Data() {
 
 function KeyspaceChoice({ keyspace, kind }: { readonly keyspace: string; readonly kind: string }) {
   const known = keyspacesOf(cluster.value).map(({ name }) => name);
-  const names = [...new Set(["", ...known, keyspace])];
+  // A user of a named keyspace cannot list the others.
+  const entered = logins.value.map((login) => login.keyspace);
+  const names = [...new Set(["", ...known, ...entered, keyspace])];
   if (names.length === 1) return null;
   return (
     <label class="keyspace-choice">
@@ -104,6 +100,7 @@ function Content({
   readonly view: string;
   readonly selected: string;
 }) {
+  const close = linkToData({ prefix, view });
   return (
     <>
       {shown === "leases" && <LeaseList />}
@@ -118,11 +115,13 @@ function Content({
           ) : (
             <KeyList key={prefix} prefix={prefix} view={view} selected={key} />
           )}
-          {key === "" ? (
-            <p class="card empty muted">Select a key to see its value and history.</p>
-          ) : (
-            <KeyDetails key={key} id={key} close={linkToData({ prefix, view })} />
+          {key === "" && <p class="card empty muted">Select a key to see its value and history.</p>}
+          {!isBase64(key) && (
+            <p class="card empty" role="alert">
+              This link is not valid: its key is not base64. <a href={close}>Show the keys</a>
+            </p>
           )}
+          {key !== "" && isBase64(key) && <KeyDetails key={key} id={key} close={close} />}
         </div>
       )}
     </>
@@ -138,30 +137,20 @@ function KeyList({
   const [limit, setLimit] = useState(KEYS_PER_STEP);
   const state = cluster.value;
   const keyspace = chosenKeyspace();
-  const hasLeader = chosenHasLeader();
-  const { answer, failure } = usePolled(
-    () =>
-      callChosen<Keys>("/v3/kv/range", {
-        ...prefixRange(bytesOf(prefix)),
-        limit,
-        keys_only: true,
-        // Without a leader, the node responds with the data that it has.
-        serializable: !hasLeader,
-      }),
-    [prefix, limit, hasLeader],
+  const source = useChosen(
+    (options) => readRange({ ...prefixRange(bytesOf(prefix)), limit, keys_only: true }, options),
+    [limit],
   );
+  const answer = source.value;
   const kvs = answer?.kvs ?? [];
   const total = Number(answer?.count ?? 0);
   return (
     <section class="card keys">
       <Search prefix={prefix} known={kvs.map(({ key }) => key)} />
-      {failure !== "" && <p role="alert">{failure}</p>}
+      <SourceNote source={source} denied="You do not have permission to read all these keys." />
       {answer !== undefined && (
         <p class="muted count">
-          <span>
-            {total === 0 ? "No keys" : keyCount(total)}
-            {hasLeader ? "" : AS_LAST_SEEN}
-          </span>
+          <span>{total === 0 ? "No keys" : keyCount(total)}</span>
           <a href={linkToData({})}>Show folders</a>
         </p>
       )}
@@ -175,18 +164,18 @@ function KeyList({
           >
             <span class="key">{keyName(fromBase64(key))}</span>
             <small>
-              {keyspace === ""
-                ? whenCreated(Number(mod_revision), state)
-                : `revision ${number(Number(mod_revision))}`}
+              {(keyspace === "" && whenCreated(Number(mod_revision), state)) ||
+                `revision ${number(Number(mod_revision))}`}
             </small>
           </KeyRow>
         ))}
       </ul>
-      {total > kvs.length && (
-        <button type="button" class="quiet" onClick={() => setLimit(limit + KEYS_PER_STEP)}>
-          Show more
-        </button>
-      )}
+      <ListTotal
+        shown={kvs.length}
+        total={total}
+        noun="keys"
+        showMore={() => setLimit(limit + KEYS_PER_STEP)}
+      />
     </section>
   );
 }

@@ -1,25 +1,34 @@
 import { byteCount, countOf } from "@holdfast/base";
 import { linkTo } from "../address.ts";
-import { cluster, events } from "../cluster-poller.ts";
-import { bestReport, isWorking, keyspacesOf, type SeenNode } from "../cluster-state.ts";
-import { EventRows } from "../event-rows.tsx";
+import { cluster } from "../cluster-poller.ts";
+import {
+  bestReport,
+  clusterSource,
+  distinctNodes,
+  isWorking,
+  keyspacesOf,
+  type SeenNode,
+} from "../cluster-state.ts";
+import { EventList } from "../event-list.tsx";
 import { number } from "../format.ts";
 import { CONDITIONS, conditionOf, keyspacesSummary, moveOf } from "../keyspace-state.ts";
 import type { ReportedKeyspace } from "../node-report.ts";
+import { SourceNote } from "../source-note.tsx";
 import { StateIcon } from "../state-icon.tsx";
+import { useIsRoot } from "../use-is-root.ts";
 
 const EVENTS_SHOWN = 15;
 
 /** Shows which node holds which replica, and what moves. */
 export function Keyspaces() {
   const state = cluster.value;
-  const happened = events.value.filter(({ kind }) => kind === "keyspace");
+  const hasSizes = useIsRoot();
   const report = bestReport(state);
   const keyspaces = keyspacesOf(state);
-  if (report === undefined) return <p class="waiting">Querying the nodes…</p>;
+  if (report === undefined) return <SourceNote source={clusterSource(state)} />;
   if (keyspaces.length === 0) return <p class="waiting">This cluster has no named keyspaces.</p>;
   const summary = keyspacesSummary(keyspaces);
-  const nodes = state.nodes.toSorted((a, b) => zoneOf(a).localeCompare(zoneOf(b)));
+  const nodes = distinctNodes(state).toSorted((a, b) => zoneOf(a).localeCompare(zoneOf(b)));
   // A node that has left the cluster stays in its keyspaces until they have replaced it.
   const holders = keyspaces.flatMap(({ members }) => members.map(({ node }) => node));
   const names = [...new Set([...nodes.map(({ name }) => name), ...holders])];
@@ -44,12 +53,17 @@ export function Keyspaces() {
                 />
               ))}
               <th class="number">Revision</th>
-              <th class="number">Data</th>
+              {hasSizes && <th class="number">Data</th>}
             </tr>
           </thead>
           <tbody>
             {keyspaces.map((keyspace) => (
-              <KeyspaceRow key={keyspace.name} keyspace={keyspace} nodes={names} />
+              <KeyspaceRow
+                key={keyspace.name}
+                keyspace={keyspace}
+                nodes={names}
+                hasSize={hasSizes}
+              />
             ))}
           </tbody>
           <tfoot>
@@ -63,17 +77,12 @@ export function Keyspaces() {
                   <small>leads {keyspaces.filter(({ leader }) => leader === name).length}</small>
                 </td>
               ))}
-              <td colSpan={2} />
+              <td colSpan={hasSizes ? 2 : 1} />
             </tr>
           </tfoot>
         </table>
       </div>
-      {happened.length > 0 && (
-        <section>
-          <h2>What happened</h2>
-          <EventRows events={happened.slice(0, EVENTS_SHOWN)} />
-        </section>
-      )}
+      <EventList title="What happened" step={EVENTS_SHOWN} kinds={/^keyspace$/} />
     </>
   );
 }
@@ -105,9 +114,11 @@ function NodeHead({
 function KeyspaceRow({
   keyspace,
   nodes,
+  hasSize,
 }: {
   readonly keyspace: ReportedKeyspace;
   readonly nodes: readonly string[];
+  readonly hasSize: boolean;
 }) {
   const { name, members, alarms, revision, stateBytes } = keyspace;
   const condition = conditionOf(keyspace);
@@ -139,7 +150,7 @@ function KeyspaceRow({
         );
       })}
       <td class="number">{number(revision)}</td>
-      <td class="number">{byteCount(stateBytes)}</td>
+      {hasSize && <td class="number">{byteCount(stateBytes)}</td>}
     </tr>
   );
 }

@@ -1,27 +1,27 @@
 import { byteCount } from "@holdfast/base";
-import type { SnapshotTransferReport } from "@holdfast/client";
-import type { ClusterEvent, Finding } from "@holdfast/health";
+import type { Finding } from "@holdfast/health";
 import { useMemo, useState } from "preact/hooks";
-import { cluster, events } from "../cluster-poller.ts";
+import { cluster } from "../cluster-poller.ts";
 import {
-  bestReport,
   type ClusterState,
+  clusterSource,
   distinctNodes,
-  leaderOf,
   problemsOf,
   roleOf,
   type SeenNode,
   summaryOf,
   transfersTo,
 } from "../cluster-state.ts";
-import { EventRows } from "../event-rows.tsx";
+import { EventList } from "../event-list.tsx";
 import { duration, number } from "../format.ts";
 import { LoadChart } from "../load-chart.tsx";
 import { loadSeries } from "../load-series.ts";
 import { QuotaUse } from "../quota-use.tsx";
+import { SourceNote } from "../source-note.tsx";
 import { StateIcon } from "../state-icon.tsx";
 import { TopClients } from "../top-clients.tsx";
 import { TransferBar } from "../transfer-bar.tsx";
+import { useIsRoot } from "../use-is-root.ts";
 
 const RANGES = [
   { label: "5 minutes", seconds: 300 },
@@ -31,19 +31,22 @@ const EVENTS_SHOWN = 10;
 
 export function Overview() {
   const state = cluster.value;
-  const latest = events.value;
-  if (state.nodes.length === 0) return <p class="waiting">Querying the nodes…</p>;
+  const source = clusterSource(state);
+  // The sizes include keys that other users may not read.
+  const isRoot = useIsRoot();
+  if (source.value === undefined) return <SourceNote source={source} />;
   return (
     <>
       <SummaryLine state={state} />
       {problemsOf(state).map((finding) => (
         <ProblemCard key={`${finding.problem}${finding.cause}`} finding={finding} />
       ))}
-      <QuotaUse state={state} />
+      <SourceNote source={source} />
+      {isRoot && <QuotaUse state={state} />}
       <Charts nodes={state.nodes} />
-      <NodeTable state={state} />
-      <TopClients />
-      {latest.length > 0 && <EventList latest={latest.slice(0, EVENTS_SHOWN)} />}
+      <NodeTable state={state} hasSizes={isRoot} />
+      {isRoot && <TopClients />}
+      <EventList title="Latest events" step={EVENTS_SHOWN} />
     </>
   );
 }
@@ -124,9 +127,12 @@ function Charts({ nodes }: { readonly nodes: readonly SeenNode[] }) {
   );
 }
 
-function NodeTable({ state }: { readonly state: ClusterState }) {
-  const leader = leaderOf(state);
-  const committed = bestReport(state)?.committed ?? 0;
+interface TableProps {
+  readonly state: ClusterState;
+  readonly hasSizes: boolean;
+}
+
+function NodeTable({ state, hasSizes }: TableProps) {
   return (
     <section>
       <h2>Nodes</h2>
@@ -139,20 +145,14 @@ function NodeTable({ state }: { readonly state: ClusterState }) {
               <th>Zone</th>
               <th class="number">Responds in</th>
               <th class="number">Entries behind</th>
-              <th class="number">Data</th>
+              {hasSizes && <th class="number">Data</th>}
               <th class="number">Free disk</th>
               <th>Version</th>
             </tr>
           </thead>
           <tbody>
             {distinctNodes(state).map((node) => (
-              <NodeRow
-                key={node.name}
-                node={node}
-                role={roleOf(node, leader)}
-                committed={committed}
-                transfers={transfersTo(node, state)}
-              />
+              <NodeRow key={node.name} node={node} state={state} hasSizes={hasSizes} />
             ))}
           </tbody>
         </table>
@@ -161,25 +161,16 @@ function NodeTable({ state }: { readonly state: ClusterState }) {
   );
 }
 
-function NodeRow({
-  node,
-  role,
-  committed,
-  transfers,
-}: {
-  readonly node: SeenNode;
-  readonly role: string;
-  readonly committed: number;
-  readonly transfers: readonly SnapshotTransferReport[];
-}) {
-  const { name, member, isUp } = node;
+function NodeRow({ node, state, hasSizes }: TableProps & { readonly node: SeenNode }) {
+  const { name, member, isUp, behind } = node;
+  const role = roleOf(node, state);
   const report = isUp ? node.report : undefined;
   const free = report?.diskFreeBytes;
   return (
     <tr>
       <th scope="row">
         {name} <small>{member?.clientAddress}</small>
-        {transfers.map((transfer) => (
+        {transfersTo(node, state).map((transfer) => (
           <TransferBar key={transfer.keyspace} transfer={transfer} />
         ))}
       </th>
@@ -191,24 +182,17 @@ function NodeRow({
         {report ? duration(node.responseMs) : "–"}
       </td>
       <td class="number" data-label="Entries behind">
-        {report ? number(Math.max(0, committed - report.applied)) : "–"}
+        {isUp && behind !== undefined ? number(behind) : "–"}
       </td>
-      <td class="number" data-label="Data">
-        {report ? byteCount(report.stateBytes) : "–"}
-      </td>
+      {hasSizes && (
+        <td class="number" data-label="Data">
+          {report ? byteCount(report.stateBytes) : "–"}
+        </td>
+      )}
       <td class="number" data-label="Free disk">
         {free === undefined ? "–" : byteCount(free)}
       </td>
       <td data-label="Version">{report?.version ?? "–"}</td>
     </tr>
-  );
-}
-
-function EventList({ latest }: { readonly latest: readonly ClusterEvent[] }) {
-  return (
-    <section>
-      <h2>Latest events</h2>
-      <EventRows events={latest} />
-    </section>
   );
 }

@@ -27,12 +27,24 @@ const SKIP_MS = 1_000;
  */
 export function Simulator() {
   const [player, setPlayer] = useState(() => playerFor(location.hash));
-  const redraw = usePlaying(player);
+  const open = (hash: string): void => setPlayer(playerFor(hash));
   useEffect(() => {
-    const open = (): void => setPlayer(playerFor(location.hash));
-    addEventListener("hashchange", open);
-    return () => removeEventListener("hashchange", open);
+    const follow = (): void => open(location.hash);
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
   }, []);
+  return player === undefined ? (
+    <p class="card empty" role="alert">
+      This link is not valid, so its run cannot be played. <a href="#/simulator">Start a new run</a>
+    </p>
+  ) : (
+    <PlayedRun player={player} open={open} />
+  );
+}
+
+function PlayedRun(props: { readonly player: Player; readonly open: (hash: string) => void }) {
+  const { player, open } = props;
+  const redraw = usePlaying(player);
   const act = (...actions: readonly Action[]): void => {
     player.act(...actions);
     history.replaceState(null, "", addressOf(formatRun(player.simulation)));
@@ -58,7 +70,7 @@ export function Simulator() {
             href={addressOf(link)}
             aria-current={story?.title === title ? "true" : undefined}
             // The address does not change when the same story is to begin again.
-            onClick={() => setPlayer(playerFor(addressOf(link)))}
+            onClick={() => open(addressOf(link))}
           >
             {title}
           </a>
@@ -93,10 +105,12 @@ function addressOf(query: string): string {
   return `#/simulator?${query}`;
 }
 
-function playerFor(hash: string): Player {
+/** Returns `undefined` if the link is not valid. */
+function playerFor(hash: string): Player | undefined {
   const [, query] = hash.split("?");
   const run = query === undefined ? FIRST_RUN : parseRun(query);
-  const player = new Player(run ?? FIRST_RUN);
+  if (run === undefined) return undefined;
+  const player = new Player(run);
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) player.isPlaying = false;
   return player;
 }

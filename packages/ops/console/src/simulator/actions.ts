@@ -38,10 +38,11 @@ export function formatRun({ seed, actions }: Run): string {
  */
 export function parseRun(query: string): Run | undefined {
   const parameters = new URLSearchParams(query);
-  const seed = Number(parameters.get("seed") ?? 1);
+  // A default for a part that is missing or misspelled would play another run.
+  if (!/^seed=\d+(&do=[^&]+)?$/.test(query)) return undefined;
+  const seed = Number(parameters.get("seed"));
   if (!isWhole(seed, SEED_MAX)) return undefined;
-  const text = parameters.get("do") ?? "";
-  const words = text === "" ? [] : text.split(",");
+  const words = parameters.get("do")?.split(",") ?? [];
   if (words.length > ACTIONS_MAX) return undefined;
   const actions: Action[] = [];
   for (const word of words) {

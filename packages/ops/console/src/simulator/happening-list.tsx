@@ -1,3 +1,4 @@
+import { ListTotal } from "../list-total.tsx";
 import type { SimulatorEvent } from "./describe.ts";
 
 const SHOWN = 40;
@@ -27,6 +28,7 @@ export function HappeningList(props: { readonly happenings: readonly SimulatorEv
           </li>
         ))}
       </ol>
+      <ListTotal shown={latest.length} total={props.happenings.length} noun="events" />
     </div>
   );
 }

@@ -62,13 +62,18 @@ describe("the simulator of the console", () => {
     for (const query of [
       "seed=-1",
       "seed=x",
-      "do=900-kill-6",
-      "do=900-kill-1-2",
-      "do=900-cut-2-1",
-      "do=900-explode-1",
-      "do=900-kill-1,800-start-1",
-      "do=999999999-kill-1",
-      `do=${Array.from({ length: 201 }, () => "900-kill-1").join(",")}`,
+      "seed=",
+      "sed=7",
+      "seed=7&d",
+      "seed=7&do=",
+      "seed=7&amp;do=900-kill-1",
+      "seed=7&do=900-kill-6",
+      "seed=7&do=900-kill-1-2",
+      "seed=7&do=900-cut-2-1",
+      "seed=7&do=900-explode-1",
+      "seed=7&do=900-kill-1,800-start-1",
+      "seed=7&do=999999999-kill-1",
+      `seed=7&do=${Array.from({ length: 201 }, () => "900-kill-1").join(",")}`,
     ]) {
       expect(parseRun(query), query).toBeUndefined();
     }

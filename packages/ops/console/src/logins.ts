@@ -1,0 +1,118 @@
+import { batch, type Signal, signal } from "@preact/signals";
+import { address, chosenKeyspace, linkTo, replaceAddress } from "./address.ts";
+import { type Draft, discardDraft, draft } from "./data/draft.ts";
+
+/** Each keyspace has its own users, so a tab may have several logins. */
+export interface Login {
+  /** Empty for `default`. */
+  readonly keyspace: string;
+  readonly name: string;
+  readonly token: string;
+  /** The value of {@link LOGOUT_KEY} at the time of the login. */
+  readonly lastLogout: string | null;
+}
+
+/** In the session storage, which the browser copies when it duplicates or restores a tab. */
+const LOGINS_KEY = "holdfast-logins";
+/**
+ * The time of the last logout, in the local storage, which all tabs share. Unlike a message, it
+ * also reaches a tab that was suspended or closed at that time.
+ */
+const LOGOUT_KEY = "holdfast-logout";
+
+export const logins: Signal<readonly Login[]> = signal(
+  JSON.parse(sessionStorage.getItem(LOGINS_KEY) ?? "[]"),
+);
+
+/** The keyspaces that ask for a login, each with the reason. The reason is empty at first. */
+export const lockedKeyspaces: Signal<ReadonlyMap<string, string>> = signal(new Map());
+
+/** Where a user was when the login ended. */
+interface Place extends Pick<Login, "keyspace" | "name"> {
+  readonly link: string;
+  readonly draft: Draft | undefined;
+}
+
+/** Only the same user returns there. */
+let interrupted: Place | undefined;
+
+followLogout();
+addEventListener("storage", followLogout);
+// A page in the browser's back-forward cache gets no storage events.
+addEventListener("pageshow", followLogout);
+
+/** Returns the login for a keyspace. The cluster's root may use a keyspace without users. */
+export function loginFor(keyspace: string): Login | undefined {
+  const of = (wanted: string) => logins.value.find((login) => login.keyspace === wanted);
+  return of(keyspace) ?? of("");
+}
+
+export function addLogin(name: string, token: string): void {
+  // The token names its keyspace, which for a bound user is not the one that was asked.
+  const keyspace = /^([^~]+)~\d+~/.exec(token)?.[1] ?? "";
+  const others = logins.value.filter((login) => login.keyspace !== keyspace);
+  const stillLocked = [...lockedKeyspaces.value].filter(([locked]) => locked !== keyspace);
+  batch(() => {
+    store([...others, { keyspace, name, token, lastLogout: localStorage.getItem(LOGOUT_KEY) }]);
+    lockedKeyspaces.value = new Map(keyspace === "" ? [] : stillLocked);
+    if (interrupted?.keyspace === keyspace && interrupted.name === name) {
+      replaceAddress(interrupted.link);
+      draft.value = interrupted.draft;
+    } else if (keyspace !== "" && keyspace !== chosenKeyspace()) {
+      replaceAddress(linkTo("data", { keyspace }));
+    }
+  });
+  interrupted = undefined;
+}
+
+/** Ends all logins in all tabs, unless the user wants to keep a draft. */
+export function logOut(): void {
+  if (!discardDraft()) return;
+  localStorage.setItem(LOGOUT_KEY, String(Date.now()));
+  end(logins.value, "");
+}
+
+/** Call this if a keyspace has rejected the token of `used`, or a request without a token. */
+export function requireLogin(keyspace: string, used: Login | undefined): void {
+  // The response may be older than the current login.
+  if (used !== loginFor(keyspace)) return;
+  if (used?.keyspace === keyspace)
+    end(keyspace === "" ? logins.value : [used], "Your login has expired. Log in again.");
+  else if (!lockedKeyspaces.value.has(keyspace)) lock([keyspace], "");
+}
+
+/** Call this if `default` has authentication off. */
+export function forgetClusterLogin(): void {
+  store(logins.value.filter(({ keyspace }) => keyspace !== ""));
+}
+
+function followLogout(): void {
+  if (logins.value.some(({ lastLogout }) => lastLogout !== localStorage.getItem(LOGOUT_KEY)))
+    end(logins.value, "You have logged out in another tab.");
+}
+
+function end(ended: readonly Login[], reason: string): void {
+  const keyspaces = ended.map(({ keyspace }) => keyspace);
+  const login = loginFor(chosenKeyspace());
+  batch(() => {
+    if (address.value.path === "data" && login !== undefined && ended.includes(login)) {
+      const { keyspace, name } = login;
+      interrupted = { keyspace, name, link: location.hash, draft: draft.value };
+      draft.value = undefined;
+      // The next user must not see the names of keys in the URL.
+      replaceAddress(linkTo("data", { keyspace: keyspaces.includes("") ? "" : keyspace }));
+    }
+    store(logins.value.filter((one) => !ended.includes(one)));
+    lock(keyspaces, reason);
+  });
+}
+
+function lock(keyspaces: readonly string[], reason: string): void {
+  const added = keyspaces.map((keyspace) => [keyspace, reason] as const);
+  lockedKeyspaces.value = new Map([...lockedKeyspaces.value, ...added]);
+}
+
+function store(all: readonly Login[]): void {
+  sessionStorage.setItem(LOGINS_KEY, JSON.stringify(all));
+  logins.value = all;
+}

@@ -1,0 +1,164 @@
+import type { Holdfast } from "@holdfast/client";
+import type { NodeProcess } from "@holdfast/testkit";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import { isInstalled, requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+import { duplicateTab, sharedBrowser } from "./open-browser.ts";
+
+const PASSWORD = "example";
+const KEY = `key=${encodeURIComponent(btoa("app/token"))}`;
+
+const cluster = sharedCluster(() =>
+  isInstalled("chromium") ? { limits: { quotaBytes: 256 * 1024 * 1024 } } : undefined,
+);
+const open = sharedBrowser();
+const address = (): string => (cluster().nodes as [NodeProcess])[0].client;
+
+/** Runs commands as `root`, who has the same password in each keyspace. */
+async function administer(...lines: readonly string[]): Promise<void> {
+  for (const line of lines) {
+    const options = ["--endpoints", address(), "--user", `root:${PASSWORD}`, "--timeout", "60000"];
+    const { code, stderr } = await holdfast([...line.split(" "), ...options]);
+    expect(code, `${line}: ${stderr}`).toBe(0);
+  }
+}
+
+function connectAsRoot(): Promise<Holdfast> {
+  return cluster().connect({ user: "root", password: PASSWORD });
+}
+
+async function logIn(page: Page, name: string, password = PASSWORD): Promise<Page> {
+  await page.getByRole("textbox", { name: "User", exact: true }).fill(name);
+  await page.getByLabel("Password").fill(password);
+  await page.getByRole("button", { name: "Log in" }).click();
+  return page;
+}
+
+beforeAll(async () => {
+  if (!isInstalled("chromium")) return;
+  await administer(
+    "put app/token hidden-value",
+    `user add root:${PASSWORD}`,
+    "user grant-role root root",
+    "auth enable",
+    "role add app",
+    "role grant-permission app read app/ --prefix",
+    `user add reader:${PASSWORD}`,
+    "keyspace create shop",
+    ...[
+      "put of-shop 1",
+      `user add root:${PASSWORD}`,
+      `user add tenant:${PASSWORD}`,
+      "user grant-role root root",
+      "user grant-role tenant root",
+      "auth enable",
+    ].map((line) => `${line} --keyspace shop`),
+  );
+});
+
+test("a secured cluster shows nothing before the login", async (context) => {
+  requireTool("chromium", context);
+  const page = await logIn(await open(address(), "data"), "root", "wrong");
+
+  await page.getByRole("alert").waitFor();
+  expect(await page.getByText("app/").count()).toBe(0);
+  await logIn(page, "root");
+
+  await page.getByRole("button", { name: "app/" }).waitFor();
+});
+
+test("a logout ends the login in every tab, and removes the key from their URLs", async (context) => {
+  requireTool("chromium", context);
+  const first = await logIn(await open(address(), `data?${KEY}`), "root");
+  await first.locator("pre.value").waitFor();
+  const [copy, away] = [await duplicateTab(first), await duplicateTab(first)];
+  for (const tab of [copy, away]) await tab.locator("pre.value").waitFor();
+  await away.goto(`http://${address()}/version`);
+
+  await first.getByRole("button", { name: "Log out root" }).click();
+
+  await away.goBack();
+  for (const tab of [first, copy, away]) {
+    await tab.getByRole("button", { name: "Log in" }).waitFor();
+    expect(await tab.getByText("hidden-value").count()).toBe(0);
+    expect(await tab.evaluate("location.hash")).toBe("#/data");
+    expect(await tab.evaluate("JSON.stringify(sessionStorage)")).not.toContain("root");
+  }
+});
+
+test("a user sees no size of the store, and no value after losing the role", async (context) => {
+  requireTool("chromium", context);
+  await administer("user grant-role reader app");
+  await using store = await connectAsRoot();
+  await using _lock = await store.lock("elsewhere");
+  const page = await logIn(await open(address(), "overview"), "reader");
+
+  await page.locator(".events li").first().waitFor();
+  expect(await page.locator(".quota, [data-label=Data]").count()).toBe(0);
+  for (const kind of ["leases", "locks"]) {
+    await page.goto(`http://${address()}/console#/data?kind=${kind}`);
+    await page.getByText("needs permission to read all keys that have a lease").waitFor();
+  }
+  await page.goto(`http://${address()}/console#/data?${KEY}`);
+  await page.locator(".history li", { hasText: "hidden-value" }).waitFor();
+  await page.getByRole("link", { name: /^token / }).waitFor();
+
+  await administer("user revoke-role reader app");
+
+  await expect.poll(() => page.getByText("hidden-value").count()).toBe(0);
+  await expect.poll(() => page.locator(".tree .row").count()).toBe(0);
+});
+
+test("after an expired login, only the same user gets the draft back", async (context) => {
+  requireTool("chromium", context);
+  await administer(`user add editor:${PASSWORD}`, "user grant-role editor root");
+  const page = await logIn(await open(address(), `data?${KEY}`), "editor");
+  const editor = page.getByRole("textbox", { name: "Value" });
+  const expire = async (): Promise<void> => {
+    await administer("user delete editor", `user add editor:${PASSWORD}`);
+    await administer("user grant-role editor root");
+    await page.getByText("Your login has expired").waitFor();
+  };
+  await page.getByRole("button", { name: "Edit", exact: true }).click();
+  await editor.fill("unsaved");
+
+  await expire();
+  await logIn(page, "editor");
+  expect(await editor.inputValue()).toBe("unsaved");
+
+  await expire();
+  await logIn(page, "root");
+  await page.getByText("Select a key").waitFor();
+  expect(page.url()).not.toContain("key=");
+});
+
+test("the header names the user of the keyspace that is shown", async (context) => {
+  requireTool("chromium", context);
+  const page = await logIn(await open(address(), "data"), "root");
+  await page.getByRole("combobox", { name: "Keyspace" }).selectOption("shop");
+
+  await logIn(page, "tenant");
+
+  await page.getByRole("button", { name: "Log out tenant (shop)" }).waitFor();
+  await page.getByRole("link", { name: "Overview" }).click();
+  await page.getByRole("button", { name: "Log out root", exact: true }).waitFor();
+});
+
+test.for(["named in the link", "bound"])(
+  "a tenant needs no user in default if the keyspace is %s",
+  async (how, context) => {
+    requireTool("chromium", context);
+    if (how === "bound") await administer("keyspace update shop --users tenant");
+    const page = await open(address(), how === "bound" ? "overview" : "data?keyspace=shop");
+
+    await logIn(page, "tenant");
+
+    await page.getByRole("link", { name: /^of-shop / }).waitFor();
+    await page.reload();
+    await page.getByRole("link", { name: /^of-shop / }).waitFor();
+    await page.getByRole("button", { name: "Log out tenant (shop)" }).click();
+    await page.getByRole("heading", { name: "Holdfast" }).waitFor();
+  },
+);
