@@ -115,7 +115,7 @@ export class Forwarder {
   #link(keyspace: string, node: string): ForwardingLink | undefined {
     const key = `${keyspace} ${node}`;
     const known = this.#links.get(key);
-    if (known?.connection.isClosed === false) return known;
+    if (known?.takesCalls === true) return known;
     const socket = this.#isStopped ? undefined : this.#peers?.dialForwarding(node);
     if (socket === undefined) return undefined;
     const link = new ForwardingLink(node, socket);

@@ -13,6 +13,11 @@ const PROMPT_MS = 100;
  * for a whole interval.
  */
 const CHECK_MS = 15_000;
+/**
+ * New calls avoid a connection on which a ping has had no response for this long, in ms. TCP may
+ * wait many seconds before it repeats a lost packet, and a path may lose all large ones.
+ */
+export const STUCK_MS = 1_500;
 /** The time in which a node that has disconnected from this one must connect again, in ms. */
 const RECONNECT_MS_MAX = 500;
 
@@ -30,6 +35,8 @@ export class ForwardingLink {
   #calls = 0;
   #wasUsed = true;
   #hasHeard = true;
+  /** When the ping without a response was sent. */
+  #pingedAt: number | undefined;
 
   constructor(node: string, socket: Duplex) {
     this.node = node;
@@ -59,6 +66,12 @@ export class ForwardingLink {
     });
   }
 
+  /** A stuck link still completes its calls, if it can. */
+  get takesCalls(): boolean {
+    const isStuck = this.#pingedAt !== undefined && performance.now() - this.#pingedAt > STUCK_MS;
+    return !isStuck && !this.connection.isClosed;
+  }
+
   /**
    * Runs a call once the connection is open or has failed. So a failed dial never leaves the
    * outcome of a write unknown.
@@ -71,6 +84,7 @@ export class ForwardingLink {
       // The calls that have arrived together leave in one write.
       this.#socket.cork();
       process.nextTick(() => this.#socket.uncork());
+      this.#ping();
       return await call(this.connection);
     } finally {
       this.#calls--;
@@ -93,6 +107,15 @@ export class ForwardingLink {
     if (!this.#hasHeard || (this.#calls === 0 && !this.#wasUsed)) return this.connection.close();
     this.#hasHeard = false;
     this.#wasUsed = false;
-    this.connection.ping(() => undefined);
+    this.#ping();
+  }
+
+  /** The other node delays its responses to pings, so there are at most ten a second. */
+  #ping(): void {
+    if (this.#pingedAt !== undefined) return;
+    this.#pingedAt = performance.now();
+    this.connection.ping(() => {
+      this.#pingedAt = undefined;
+    });
   }
 }
