@@ -37,6 +37,8 @@ export class ForwardingLink {
   #hasHeard = true;
   /** When the ping without a response was sent. */
   #pingedAt: number | undefined;
+  /** Whether a call has left after that ping, so that its response says nothing about the call. */
+  #owesPing = false;
 
   constructor(node: string, socket: Duplex) {
     this.node = node;
@@ -112,10 +114,12 @@ export class ForwardingLink {
 
   /** The other node delays its responses to pings, so there are at most ten a second. */
   #ping(): void {
-    if (this.#pingedAt !== undefined) return;
+    this.#owesPing = this.#pingedAt !== undefined;
+    if (this.#owesPing) return;
     this.#pingedAt = performance.now();
     this.connection.ping(() => {
       this.#pingedAt = undefined;
+      if (this.#owesPing) this.#ping();
     });
   }
 }
