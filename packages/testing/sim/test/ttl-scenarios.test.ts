@@ -1,3 +1,4 @@
+import { put as putOperation } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
 import type { Machine } from "../src/machine/machine.ts";
 import { Scenario } from "./scenario.ts";
@@ -114,7 +115,8 @@ test("a wall clock that was behind, and is right after a restart, expires no key
   await expectExpiry(cluster, "token", deadline);
 });
 
-test("a key does not expire early when a right clock replaces one that is behind", async () => {
+/** Restarts two of the three voters. The clock of one is an hour behind, and so is the leader's. */
+async function startBehind() {
   const cluster = await Scenario.start();
   const [behind, right, absent] = cluster.machines as [Machine, Machine, Machine];
   for (const machine of cluster.machines) cluster.turnOff(machine, false);
@@ -122,11 +124,32 @@ test("a key does not expire early when a right clock replaces one that is behind
   behind.wallClockOffsetMs -= HOUR_MS;
   for (const machine of [behind, right]) cluster.start(machine);
   await cluster.run(20_000);
+  const replaceClock = async () => {
+    cluster.turnOff(behind, false);
+    await cluster.run(5_000);
+    cluster.start(absent);
+  };
+  return { cluster, replaceClock };
+}
+
+test("a key does not expire early when a right clock replaces one that is behind", async () => {
+  const { cluster, replaceClock } = await startBehind();
   const deadline = await put(cluster, "token", 90);
 
-  cluster.turnOff(behind, false);
-  await cluster.run(5_000);
-  cluster.start(absent);
+  await replaceClock();
+
+  await expectExpiry(cluster, "token", deadline, SKEW_MS);
+});
+
+test("neither does a first key whose put is proposed again after that election", async () => {
+  const { cluster, replaceClock } = await startBehind();
+  const time = cluster.leader.process?.replica?.leases.putTime();
+  const deadline = cluster.timeline.now + 90_000;
+
+  await replaceClock();
+  await cluster.run(10_000);
+  const dated = putOperation("token", "", { ttlSeconds: 90, ...time });
+  await cluster.operate((replica, call) => replica.propose(dated, call));
 
   await expectExpiry(cluster, "token", deadline, SKEW_MS);
 });

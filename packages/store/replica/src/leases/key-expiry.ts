@@ -40,7 +40,7 @@ export class KeyExpiry {
   advanced(): void {
     const { core, state } = this.#deps;
     if (!core.isLeader) return;
-    // A put from a member that has not heard of a jump yet has the former offset.
+    // A put from a member that has not heard of a jump yet may have lowered the offset.
     const isOtherOffset = state.machine.deadlines.clock?.offsetMs !== this.#loggedOffsetMs;
     if (isOtherOffset || this.#nextMs < this.#awaitedMs) this.check();
   }
@@ -64,13 +64,14 @@ export class KeyExpiry {
   }
 
   get #nextMs(): number {
-    const { core, state } = this.#deps;
-    const { deadlines, leases } = state.machine;
+    const { deadlines, leases } = this.#deps.state.machine;
     // The first expiry also protects the legacy shared leases from clients.
     const mustStart = deadlines.clock === undefined && leases.sharedCount > 0;
-    return mustStart && core.status().membership.clusterVersion >= SIXTH_LEVEL
-      ? 0
-      : deadlines.nextMs;
+    return mustStart && this.#supportsDeadlines ? 0 : deadlines.nextMs;
+  }
+
+  get #supportsDeadlines(): boolean {
+    return this.#deps.core.status().membership.clusterVersion >= SIXTH_LEVEL;
   }
 
   #step(): Promise<Millis> | Millis | undefined {
@@ -78,9 +79,12 @@ export class KeyExpiry {
     const { deadlines, alarms } = state.machine;
     this.#loggedOffsetMs = deadlines.clock?.offsetMs;
     this.#awaitedMs = core.isLeader ? this.#nextMs : Number.POSITIVE_INFINITY;
-    if (this.#awaitedMs === Number.POSITIVE_INFINITY) return undefined;
+    if (!core.isLeader || !this.#supportsDeadlines) return undefined;
     const now = ttlClock.ofLeader();
-    if (now === undefined) return RETRY_MS;
+    const hasKeys = this.#awaitedMs !== Number.POSITIVE_INFINITY;
+    if (now === undefined) return hasKeys ? RETRY_MS : undefined;
+    // Even without keys the offset matters: a put with this clock's time may outlast the leader.
+    if (!hasKeys && now.offsetMs === (this.#loggedOffsetMs ?? 0)) return undefined;
     // A step of the wall clocks within the tolerance must not expire a key early.
     const timeMs = Math.max(0, now.timeMs - CLOCK_TOLERANCE_MS);
     const { offsetMs, term } = now;

@@ -35,9 +35,9 @@ export class DeadlineIndex {
   }
 
   /**
-   * The time of the last expiry, and the offset of the last expiry or put. It is `undefined` before
-   * the first such operation of feature level 6, and leases then follow the rules of the earlier
-   * levels.
+   * The time of the last expiry, and the lowest offset of that expiry and the later puts. It is
+   * `undefined` before the first such operation of feature level 6, and leases then follow the
+   * rules of the earlier levels.
    */
   get clock(): TtlTime | undefined {
     return this.#clock;
@@ -69,7 +69,9 @@ export class DeadlineIndex {
   /** Returns the lease id for a key that was written at this time. */
   idFor(ttlSeconds: number, { timeMs, offsetMs }: TtlTime): bigint {
     const reachedMs = this.#clock?.timeMs ?? 0;
-    if (offsetMs !== this.#clock?.offsetMs) this.#setClock({ timeMs: reachedMs, offsetMs });
+    // A put may have an outdated offset. A higher one would make the next leader jump ahead.
+    if (this.#clock === undefined || offsetMs < this.#clock.offsetMs)
+      this.#setClock({ timeMs: reachedMs, offsetMs });
     let id = deadlineId(Math.max(timeMs, reachedMs) + ttlSeconds * 1000);
     while (this.#isGranted(id)) id++;
     return id;

@@ -45,3 +45,16 @@ test("one expiry deletes at most 10,000 keys, and the next one continues", () =>
 
   expect(store.machine.deadlines.nextMs).toBe(Number.POSITIVE_INFINITY);
 });
+
+test("a put can lower the clock's offset, but only the leader raises it", () => {
+  const store = TestStore.withSession();
+  const offsetAfterPut = (clockOffsetMs: number) => {
+    store.do(put("token", "", { ttlSeconds: 60, writtenAtMs: 0, clockOffsetMs }));
+    return store.machine.deadlines.clock?.offsetMs;
+  };
+
+  expect([500, -9_000, 0].map(offsetAfterPut)).toEqual([500, -9_000, -9_000]);
+
+  store.do(expiry(0));
+  expect(store.machine.deadlines.clock?.offsetMs).toBe(0);
+});
