@@ -44,7 +44,7 @@ catalog:
   "@opentelemetry/exporter-trace-otlp-http": 0.303.0
   "@opentelemetry/resources": 3.2.0
   "@opentelemetry/sdk-trace": 3.2.0
-  "@peculiar/x509": 3.1.1
+  "@peculiar/x509": 3.2.0
   "@preact/signals": 2.12.0
   "@types/cli-progress": 3.11.6
   "@types/ws": 8.18.2
@@ -62,7 +62,7 @@ catalog:
   msgpackr: 2.1.6
   picocolors: 1.1.1
   pino: 10.4.0
-  preact: 11.3.0
+  preact: 11.3.1
   prom-client: 15.1.3
   protobufjs: 7.6.6 # the major version that @grpc/proto-loader uses
   reflect-metadata: 0.2.2
