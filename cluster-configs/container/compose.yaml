@@ -4,7 +4,7 @@
 name: holdfast
 
 x-node: &node
-  image: holdfast:0.5.0
+  image: holdfast:0.6.0
   build: { context: ../../packed, dockerfile: ../cluster-configs/container/Containerfile }
   restart: always
   stop_grace_period: 30s
