@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { temporaryDirectory } from "@holdfast/testkit";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { git, type Part } from "./parts.ts";
 import { ReleaseRun } from "./release-run.ts";
 import { Results } from "./results.ts";
@@ -134,6 +134,21 @@ test.for(["package.json", "untracked.ts"])(
 
     // Even a part that removes the change has tested a build with it.
     expect(await release.run([part("a", "git stash --quiet --include-untracked")])).toBe(true);
+    expect(results.runs().size).toBe(0);
+  },
+);
+
+test.for(["TEST_KUBECONFIG", "MATRIX_CHECKOUT", "MATRIX_CELLS", "MATRIX_CLIENTS", "LOAD_MINUTES"])(
+  "nothing is recorded with %s, which makes a part test other code or less",
+  async (name) => {
+    vi.stubEnv(name, "1");
+    onTestFinished(() => void vi.unstubAllEnvs());
+
+    expect(await release.resume("gate", [part("a")])).toBe(false);
+    expect(started()).toEqual([]);
+    expect(printed.join()).toContain(name);
+
+    expect(await release.run([part("a")])).toBe(true);
     expect(results.runs().size).toBe(0);
   },
 );

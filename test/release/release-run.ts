@@ -8,6 +8,14 @@ import type { Results, Run } from "./results.ts";
 import { outcomeOf, statusOf } from "./status.ts";
 
 const INTERRUPTIONS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+/** With these, a part tests other code than the commit's, such as older images, or fewer cases. */
+const OVERRIDES = [
+  "TEST_KUBECONFIG",
+  "MATRIX_CHECKOUT",
+  "MATRIX_CELLS",
+  "MATRIX_CLIENTS",
+  "LOAD_MINUTES",
+];
 
 export interface ReleaseRunOptions {
   readonly results: Results;
@@ -30,16 +38,16 @@ export class ReleaseRun {
 
   /** Runs the parts that have no result. A failed part needs a diagnosis, so it is not repeated. */
   async resume(title: string, parts: readonly Part[]): Promise<boolean> {
-    if (!this.#checkClean()) return false;
+    if (!this.#checkRecordable()) return false;
     const { missing } = statusOf(title, parts, this.#results);
     if (missing.length > 0) await this.run(missing);
     return this.showStatus(title, parts);
   }
 
-  /** Runs the parts, whatever their results. Records nothing if the working tree has changes. */
+  /** Runs the parts, whatever their results. Records nothing beside changed files or overrides. */
   async run(parts: readonly Part[]): Promise<boolean> {
     const commit = this.#results.head();
-    const isRecorded = this.#checkClean();
+    const isRecorded = this.#checkRecordable();
     if (shell(this.#build, this.#results.repository).status !== 0) return false;
     const runs: Run[] = [];
     for (const part of parts) {
@@ -91,6 +99,12 @@ export class ReleaseRun {
     }
     const seconds = Math.round((performance.now() - since) / 1000);
     return { part: part.name, commit, hasPassed: status === 0, seconds };
+  }
+
+  #checkRecordable(): boolean {
+    const overrides = OVERRIDES.filter((name) => process.env[name]);
+    if (overrides.length > 0) this.#print(`no result is recorded with ${overrides.join(", ")}`);
+    return this.#checkClean() && overrides.length === 0;
   }
 
   #checkClean(): boolean {
