@@ -13,7 +13,7 @@ import {
   releaseFiles,
   VITEST,
 } from "./parts.ts";
-import { ReleaseRun, shell } from "./release-run.ts";
+import { BUILD, PACK, ReleaseRun, shell } from "./release-run.ts";
 import { Results } from "./results.ts";
 import { chooseSample } from "./sample.ts";
 
@@ -40,8 +40,7 @@ const RECENT_SECONDS = 6 * 3600;
 /** Runs `npm run test:release`. Resolves with the exit status. */
 export async function main(args: readonly string[]): Promise<number> {
   const results = new Results(ROOT, RESULTS);
-  // The script `prepack` installs and builds first, so no part tests an outdated build.
-  const release = new ReleaseRun({ results, build: "npm run pack", print });
+  const release = new ReleaseRun({ results, build: BUILD, print });
   switch (args.join(" ")) {
     case "":
       return exitStatus(await release.resume("gate", GATE));
@@ -84,7 +83,7 @@ async function runSample(): Promise<boolean> {
   const whole = PARTS.filter(
     ({ command, watches }) => command && changedPaths.some((path) => watches?.test(path)),
   );
-  const commands = ["node scripts/release/pack.mjs", ...whole.map(commandOf)];
+  const commands = [PACK, ...whole.map(commandOf)];
   return (whole.length === 0 || (await runWithTools(whole, commands.join(" && ")))) && hasPassed;
 }
 

@@ -1,9 +1,9 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { git, type Part } from "./parts.ts";
-import { ReleaseRun } from "./release-run.ts";
+import { BUILD, ReleaseRun } from "./release-run.ts";
 import { Results } from "./results.ts";
 
 let repository: string;
@@ -123,6 +123,25 @@ test("a failed build starts no part", async () => {
   expect(await broken.resume("gate", [part("a")])).toBe(false);
   expect(started()).toEqual([]);
 });
+
+test.for(["false", "true"])(
+  "the parts find only the packages of a new build, with ignore-scripts=%s",
+  async (ignoresScripts) => {
+    const scripts = { prepack: "echo new >built", pack: "node scripts/release/pack.mjs" };
+    commit({
+      ".gitignore": "built\npacked",
+      ".npmrc": `ignore-scripts=${ignoresScripts}`,
+      "package.json": JSON.stringify({ scripts }),
+      "scripts/release/pack.mjs": `(await import("node:fs")).cpSync("built", "packed/1.2.3.tgz");`,
+    });
+    write({ built: "old", "packed/1.2.2.tgz": "old" });
+
+    await new ReleaseRun({ results, build: BUILD, print: (text) => printed.push(text) }).run([]);
+
+    expect(readFileSync(join(repository, "packed/1.2.3.tgz"), "utf8")).toBe("new\n");
+    expect(readdirSync(join(repository, "packed"))).toEqual(["1.2.3.tgz"]);
+  },
+);
 
 test.for(["package.json", "untracked.ts"])(
   "nothing is recorded beside a changed %s",
