@@ -1,4 +1,4 @@
-{{- /* Supports releases that were installed with chart 0.2.0. No other template looks up the running release. */ -}}
+{{- /* Supports releases that were installed with chart 0.2.0. */ -}}
 
 {{- /*
 Keeps `replicas` in a manifest that has had it. If `replicas` leaves the manifest, Helm resets it to 1, unless
