@@ -51,8 +51,9 @@ test("--if-absent stays within a keyspace's rate limit", async () => {
   await using store = await three.connect();
   await store.keyspaces.create("limited", { requestsPerSecond: 15 });
   const file = join(three.directory, "many.jsonl");
-  const records = Array.from({ length: 120 }, (_, at) => `{"key":"k/${at}","value":""}\n`);
-  await writeFile(file, records.join(""));
+  // A repeated key ends a round, and such short rounds say nothing about longer ones.
+  const keys = [...Array(8).fill("repeated"), ...Array(120).keys()];
+  await writeFile(file, keys.map((key) => `{"key":"k/${key}","value":""}\n`).join(""));
 
   const options = ["--if-absent", "--keyspace=limited", `--endpoints=${three.endpoints}`];
 

@@ -20,6 +20,7 @@ import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 import { type Batch, type NumberedRecord, readRecords } from "./read-records.ts";
+import { RoundSize } from "./round-size.ts";
 
 export interface ImportFileOptions extends GlobalOptions, Confirmation {
   readonly ifAbsent?: boolean | undefined;
@@ -46,11 +47,6 @@ interface LeftOut {
 const CHUNK_BYTES = 512 * 1024;
 /** The number of keys in flight. With `--if-absent` each key is a request of its own. */
 const ROUND_KEYS_MAX = { overwriting: 2048, ifAbsent: 128 };
-/**
- * All requests of a round must pass a rate limit within one timeout. So the first round has one
- * key, and the next one has twice as many if it took less than this, in ms. Otherwise it has half.
- */
-const FAST_ROUND_MS = 500;
 
 /** Validates a whole key export, and then writes its keys. `-` is standard input. */
 export async function importFile(
@@ -144,8 +140,7 @@ async function writeRecords(
   { total, ifAbsent }: ImportFileOptions & { readonly total: number },
 ): Promise<LeftOut> {
   const bar = keyProgress(terminal, "importing");
-  const roundKeysMax = ROUND_KEYS_MAX[ifAbsent === true ? "ifAbsent" : "overwriting"];
-  let roundKeys = 1;
+  const roundSize = new RoundSize(ROUND_KEYS_MAX[ifAbsent === true ? "ifAbsent" : "overwriting"]);
   let [written, line, existing, expired] = [0, 0, 0, 0];
   const send = async (transaction: readonly ConditionalPut[]): Promise<number> => {
     if (ifAbsent === true) {
@@ -164,13 +159,12 @@ async function writeRecords(
       expired += puts.length - live.length;
       // The transactions of a round run in any order. It has no key twice, so the last line wins.
       while (live.length > 0) {
-        const round = live.splice(0, transactionLength(live, roundKeys));
+        const round = live.splice(0, transactionLength(live, roundSize.keys));
         const startedAt = performance.now();
         const sent = Array.from(transactionsOf(round), send);
         await Promise.allSettled(sent);
         for (const lastLine of sent) line = await lastLine;
-        const factor = performance.now() - startedAt < FAST_ROUND_MS ? 2 : 1 / 2;
-        roundKeys = Math.min(roundKeysMax, Math.ceil(roundKeys * factor));
+        roundSize.record(round.length, performance.now() - startedAt);
       }
     }
     return { existing, expired };
