@@ -147,6 +147,8 @@ function npmPack(directory, ...flags) {
 
 const target = resolve(process.argv[2] ?? join(root, "packed"));
 const work = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
+// The image installs every version that is in `packed/`, and any of them may win.
+if (process.argv[2] === undefined) rmSync(target, { recursive: true, force: true });
 mkdirSync(target, { recursive: true });
 try {
   for (const write of [writeCommand, writeClient, writeController, writeChart]) {

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -125,7 +125,7 @@ test("a failed build starts no part", async () => {
 });
 
 test.for(["false", "true"])(
-  "the parts find only the packages of a new build, with ignore-scripts=%s",
+  "the parts find the packages of a new build, with ignore-scripts=%s",
   async (ignoresScripts) => {
     const scripts = { prepack: "echo new >built", pack: "node scripts/release/pack.mjs" };
     commit({
@@ -134,12 +134,11 @@ test.for(["false", "true"])(
       "package.json": JSON.stringify({ scripts }),
       "scripts/release/pack.mjs": `(await import("node:fs")).cpSync("built", "packed/1.2.3.tgz");`,
     });
-    write({ built: "old", "packed/1.2.2.tgz": "old" });
+    write({ built: "old" });
 
     await new ReleaseRun({ results, build: BUILD, print: (text) => printed.push(text) }).run([]);
 
     expect(readFileSync(join(repository, "packed/1.2.3.tgz"), "utf8")).toBe("new\n");
-    expect(readdirSync(join(repository, "packed"))).toEqual(["1.2.3.tgz"]);
   },
 );
 

@@ -7,8 +7,7 @@ import { commandOf, git, type Part } from "./parts.ts";
 import type { Results, Run } from "./results.ts";
 import { outcomeOf, statusOf } from "./status.ts";
 
-/** The image installs each version that is in `packed/`, and any of them may win. */
-export const PACK = "rm -rf packed && node scripts/release/pack.mjs";
+export const PACK = "node scripts/release/pack.mjs";
 /** `npm run pack` would skip the build for a user who has set `ignore-scripts`. */
 export const BUILD: string = `npm run prepack && ${PACK}`;
 
