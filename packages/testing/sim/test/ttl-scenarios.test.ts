@@ -91,15 +91,33 @@ test.each([
   },
 );
 
-test("a jump of all wall clocks, a restart and no write between them expire no key early", async () => {
-  const cluster = await Scenario.start();
-  const deadline = await put(cluster, "token", 600);
+test.each([1, 3])(
+  "a jump of all %i wall clocks, then a restart, expire no key early",
+  async (nodes) => {
+    const cluster = await Scenario.start({ nodes });
+    const deadline = await put(cluster, "token", 600);
+    await cluster.run(1_000);
 
-  for (const machine of cluster.machines) machine.wallClockOffsetMs = 24 * HOUR_MS;
-  await cluster.run(11_000);
-  await restartAfter(cluster, 5_000);
+    for (const machine of cluster.machines) machine.wallClockOffsetMs = 24 * HOUR_MS;
+    await cluster.run(11_000);
+    await restartAfter(cluster, 5_000);
 
-  await expectExpiry(cluster, "token", deadline, SKEW_MS);
+    await expectExpiry(cluster, "token", deadline, SKEW_MS);
+  },
+);
+
+test("a single node logs a backward jump with the put that notices it", async () => {
+  const cluster = await Scenario.start({ nodes: 1 });
+  await put(cluster, "before", 600);
+  await cluster.run(1_000);
+  cluster.leader.wallClockOffsetMs = -24 * HOUR_MS;
+  await put(cluster, "after", 700);
+  await cluster.run(1_000);
+
+  await restartAfter(cluster, 0, 800_000);
+  await cluster.run(1_000);
+
+  expect(await keysOf(cluster)).toEqual([]);
 });
 
 test("a wall clock that was behind, and is right after a restart, expires no key early", async () => {
@@ -117,13 +135,14 @@ test("a wall clock that was behind, and is right after a restart, expires no key
 
 /** Restarts two of the three voters. The clock of one is an hour behind, and so is the leader's. */
 async function startBehind() {
-  const cluster = await Scenario.start();
+  const cluster = await Scenario.start({ writeMs: 30 });
   const [behind, right, absent] = cluster.machines as [Machine, Machine, Machine];
   for (const machine of cluster.machines) cluster.turnOff(machine, false);
   for (const machine of cluster.machines) machine.wallClockOffsetMs += 2 * HOUR_MS;
   behind.wallClockOffsetMs -= HOUR_MS;
   for (const machine of [behind, right]) cluster.start(machine);
-  await cluster.run(20_000);
+  await cluster.until(() => right.process?.replica?.status().leader !== undefined);
+  await cluster.run(2_000);
   const replaceClock = async () => {
     cluster.turnOff(behind, false);
     await cluster.run(5_000);

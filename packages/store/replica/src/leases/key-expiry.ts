@@ -1,4 +1,4 @@
-import { type Millis, messageOf, RepeatedTask, SIXTH_LEVEL } from "@holdfast/base";
+import { type Millis, messageOf, RepeatedTask } from "@holdfast/base";
 import { deadlineOf, type Operation } from "@holdfast/protocol/commands";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
@@ -8,15 +8,19 @@ import { CHECKPOINT_MS } from "./lease-policy.ts";
 import { CLOCK_TOLERANCE_MS, type TtlClock } from "./ttl-clock.ts";
 
 export interface KeyExpiryDeps extends Pick<MemberContext, "clock" | "logger"> {
-  readonly core: Pick<CoreLoop, "isLeader" | "status">;
+  readonly core: Pick<CoreLoop, "isLeader">;
   readonly state: Pick<ActiveState, "machine">;
   readonly session: Pick<NodeSession, "propose">;
   readonly ttlClock: Pick<TtlClock, "ofLeader">;
+  /** Whether every member that can still take part reads the operations of deadlines. */
+  supportsDeadlines(): boolean;
 }
 
 const PROPOSAL_MS: Millis = 5_000;
 /** The pause after a failure, or while the leader's clock has not started, in ms. */
 const RETRY_MS: Millis = 100;
+/** The longest pause while keys have deadlines, in ms. A single node notices a jump only then. */
+const PAUSE_MS_MAX: Millis = 10_000;
 
 /**
  * Deletes the keys whose deadline has passed, one batch at a time, while this member leads
@@ -67,11 +71,7 @@ export class KeyExpiry {
     const { deadlines, leases } = this.#deps.state.machine;
     // The first expiry also protects the legacy shared leases from clients.
     const mustStart = deadlines.clock === undefined && leases.sharedCount > 0;
-    return mustStart && this.#supportsDeadlines ? 0 : deadlines.nextMs;
-  }
-
-  get #supportsDeadlines(): boolean {
-    return this.#deps.core.status().membership.clusterVersion >= SIXTH_LEVEL;
+    return mustStart && this.#deps.supportsDeadlines() ? 0 : deadlines.nextMs;
   }
 
   #step(): Promise<Millis> | Millis | undefined {
@@ -79,10 +79,10 @@ export class KeyExpiry {
     const { deadlines, alarms } = state.machine;
     this.#loggedOffsetMs = deadlines.clock?.offsetMs;
     this.#awaitedMs = core.isLeader ? this.#nextMs : Number.POSITIVE_INFINITY;
-    if (!core.isLeader || !this.#supportsDeadlines) return undefined;
+    if (!core.isLeader || !this.#deps.supportsDeadlines()) return undefined;
     const now = ttlClock.ofLeader();
+    if (now === undefined) return RETRY_MS;
     const hasKeys = this.#awaitedMs !== Number.POSITIVE_INFINITY;
-    if (now === undefined) return hasKeys ? RETRY_MS : undefined;
     // Even without keys the offset matters: a put with this clock's time may outlast the leader.
     if (!hasKeys && now.offsetMs === (this.#loggedOffsetMs ?? 0)) return undefined;
     // A step of the wall clocks within the tolerance must not expire a key early.
@@ -90,7 +90,7 @@ export class KeyExpiry {
     const { offsetMs, term } = now;
     const dueMs = Math.min(this.#awaitedMs, (deadlines.clock?.timeMs ?? 0) + CHECKPOINT_MS);
     if (dueMs > timeMs && offsetMs === this.#loggedOffsetMs)
-      return Math.min(dueMs - timeMs, CHECKPOINT_MS);
+      return Math.min(dueMs - timeMs, PAUSE_MS_MAX);
     const expiry = { kind: "expire-keys", timeMs, offsetMs, term } as const;
     return alarms.rejection(expiry) === undefined ? this.#propose(expiry) : RETRY_MS;
   }

@@ -54,7 +54,11 @@ export class MemberLeases {
     this.#keeper = new LeaseKeeper(deps, deps.core, deps.state, deps.session);
     this.#clusterClock = deps.clusterClock;
     this.ttlClock = new TtlClock(deps);
-    this.#expiry = new KeyExpiry({ ...deps, ttlClock: this.ttlClock });
+    this.#expiry = new KeyExpiry({
+      ...deps,
+      ttlClock: this.ttlClock,
+      supportsDeadlines: () => this.#supportsDeadlines,
+    });
     this.#leaderRenewals = new LeaderRenewals(deps, this.#keeper);
     this.renewals = new LeaseRenewals(deps, deps.core, deps.session, this.#leaderRenewals);
     this.timeToLive = new TtlRequests({
@@ -86,18 +90,25 @@ export class MemberLeases {
 
   /** See {@link import("../replica-api.ts").ReplicaLeases.putTime}. */
   putTime(): PutTime | undefined {
-    const { membership, membershipIndex, commit } = this.#core.status();
-    if (membership.clusterVersion < SIXTH_LEVEL) {
+    if (this.#core.status().membership.clusterVersion < SIXTH_LEVEL) {
       // Without the clocks of a majority, the keys follow the rules of leases.
       const wallMs = this.#clusterClock.latest();
       return wallMs === undefined ? undefined : { writtenAtMs: Math.max(0, Math.ceil(wallMs)) };
     }
-    // An older build may still return while the entry that raises the version can be truncated.
-    this.#isLevelCommitted ||= membershipIndex <= commit;
-    const time = this.#isLevelCommitted ? this.ttlClock.latest() : undefined;
+    const time = this.#supportsDeadlines ? this.ttlClock.latest() : undefined;
     if (time === undefined)
       throw new NoLeaderError("this node is waiting for the leader's clock, which a TTL needs");
+    // This put may be the first to notice a jump, and cannot raise the logged offset itself.
+    if (time.offsetMs !== this.#state.machine.deadlines.clock?.offsetMs) this.#expiry.check();
     return { writtenAtMs: time.timeMs, clockOffsetMs: time.offsetMs };
+  }
+
+  /** An older build may still return while the entry that raises the version can be truncated. */
+  get #supportsDeadlines(): boolean {
+    const { membership, membershipIndex, commit } = this.#core.status();
+    if (membership.clusterVersion < SIXTH_LEVEL) return false;
+    this.#isLevelCommitted ||= membershipIndex <= commit;
+    return this.#isLevelCommitted;
   }
 
   #remainingMs(id: bigint): Millis | undefined {
