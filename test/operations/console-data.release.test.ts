@@ -297,6 +297,41 @@ test("shows who holds a lock, and who waits for it", async (context) => {
   await page.getByText("No locks are held").waitFor();
 });
 
+test("data and other locks below the name of a lock neither hold it nor wait for it", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("accounts/ann", "a balance");
+  await using _nested = await store.campaign("accounts/ben", "host-1");
+  await using _outer = await store.campaign("accounts", "host-2");
+  await store.put("accounts/cem", "a balance", { ttlSeconds: 5 });
+  const page = await openData("data?kind=locks");
+  const row = page.getByRole("row", { name: /^accounts / });
+  await row.waitFor();
+
+  const [holder, , waiting] = await row.getByRole("cell").allTextContents();
+
+  expect({ holder, waiting }).toEqual({ holder: "host-2", waiting: "nobody" });
+  const keys = Array.from({ length: 5_000 }, (_, at) => `accounts/data/${at}`);
+  await Promise.all(keys.map((key) => store.put(key, "")));
+  await row.getByText("unknown: more than 5,000 keys").waitFor();
+  for (const data of [{ prefix: "accounts/data/" }, "accounts/cem"]) await store.delete(data);
+});
+
+test("a client of etcd waits for any older key below the name of its lock", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("blocked/by", "old data");
+  await using lease = await store.lease({ ttlSeconds: 60 });
+  await store.put(`blocked/${lease.id.toString(16)}`, "host-3", { lease: lease.id });
+  const page = await openData("data?kind=locks");
+  const row = page.getByRole("row", { name: /^blocked / });
+  await row.waitFor();
+
+  const [holder, , waiting] = await row.getByRole("cell").allTextContents();
+
+  expect({ holder, waiting }).toEqual({ holder: "old data", waiting: "host-3" });
+});
+
 test("lists of locks, leases and their keys state their totals, and can show the rest", async (context) => {
   requireTool("chromium", context);
   await using store = await cluster().connect();

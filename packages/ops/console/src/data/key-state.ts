@@ -4,6 +4,7 @@ import { fromBase64 } from "./bytes.ts";
 export interface GatewayPair {
   readonly key: string;
   readonly value?: string;
+  readonly create_revision?: string;
   readonly mod_revision: string;
   readonly lease?: string;
 }

@@ -5,7 +5,14 @@ import { ListTotal } from "../list-total.tsx";
 import { SourceNote } from "../source-note.tsx";
 import { TimeLeft } from "./lease-list.tsx";
 import { LEASES_DENIED, leaseName, ROWS_MAX, ROWS_PER_STEP } from "./leases.ts";
-import { type Claim, LEASES_SEARCHED, LockReader, type Locks } from "./lock-reader.ts";
+import {
+  type Claim,
+  KEYS_SEARCHED,
+  LEASES_SEARCHED,
+  type LockQueue,
+  LockReader,
+  type Locks,
+} from "./lock-reader.ts";
 import { useChosen } from "./use-chosen.ts";
 
 /** Shows who holds which lock, and who waits for it. */
@@ -63,35 +70,45 @@ function LockTable({
           </tr>
         </thead>
         <tbody>
-          {locks.map(({ name, holder, holderLease, waiting, waitingCount }) => (
-            <tr key={name}>
+          {locks.map((lock) => (
+            <tr key={lock.name}>
               <th scope="row" class="key">
-                {name}
+                {lock.name}
               </th>
-              <td data-label="Held by">
-                <Client claim={holder} />
-              </td>
-              <td data-label="Remaining TTL">
-                {holderLease === undefined ? (
-                  "never: its key has no lease"
-                ) : (
-                  <TimeLeft lease={holderLease} />
-                )}
-              </td>
-              <td data-label="Waiting" class="wrapping">
-                {waiting.map((claim) => (
-                  <Client key={claim.key} claim={claim} />
-                ))}
-                {waitingCount === 0 && "nobody"}
-                {waitingCount > waiting.length &&
-                  `and ${number(waitingCount - waiting.length)} more`}
-              </td>
+              <QueueCells lock={lock} />
             </tr>
           ))}
         </tbody>
       </table>
       <ListTotal shown={locks.length} total={total} noun="locks" showMore={showMore} />
     </div>
+  );
+}
+
+function QueueCells({ lock }: { readonly lock: LockQueue }) {
+  const { holder, holderLease, waiting, waitingCount } = lock;
+  if (holder === undefined)
+    return <td colSpan={3}>unknown: more than {number(KEYS_SEARCHED)} keys are below this name</td>;
+  return (
+    <>
+      <td data-label="Held by">
+        <Client claim={holder} />
+      </td>
+      <td data-label="Remaining TTL">
+        {holderLease === undefined ? (
+          "never: its key has no lease"
+        ) : (
+          <TimeLeft lease={holderLease} />
+        )}
+      </td>
+      <td data-label="Waiting" class="wrapping">
+        {waiting.map((claim) => (
+          <Client key={claim.key} claim={claim} />
+        ))}
+        {waitingCount === 0 && "nobody"}
+        {waitingCount > waiting.length && `and ${number(waitingCount - waiting.length)} more`}
+      </td>
+    </>
   );
 }
 

@@ -16,9 +16,10 @@ export interface Claim {
 
 export interface LockQueue {
   readonly name: string;
-  readonly holder: Claim;
+  /** Missing if more than {@link KEYS_SEARCHED} keys are below the name: the queue is unknown. */
+  readonly holder?: Claim;
   /** `undefined` if the holder has no lease. */
-  readonly holderLease: Lease | undefined;
+  readonly holderLease?: Lease | undefined;
   /** The first of those that wait, in their order. */
   readonly waiting: readonly Claim[];
   readonly waitingCount: number;
@@ -36,11 +37,13 @@ export interface Locks {
 
 /** The leases that one read searches, each with a request. */
 export const LEASES_SEARCHED = 50;
+/** The keys below the name of a lock that one read searches for its clients. */
+export const KEYS_SEARCHED = 5_000;
 const WAITING_MAX = 10;
 
 /**
  * Finds the locks and elections of etcd's clients and of the SDK. Each client has a key
- * `NAME/LEASE`, with the id of its lease in hex, and the oldest key holds the lock.
+ * `NAME/LEASE`, with the id of its lease in hex, and the oldest one holds the lock.
  */
 export class LockReader {
   /** The names of the locks of each lease. The lease that was searched longest ago comes first. */
@@ -69,18 +72,43 @@ export class LockReader {
 
 /** Returns `undefined` if the lock is free. */
 async function readLock(name: string, options: ReadOptions): Promise<LockQueue | undefined> {
-  const oldestFirst = { sort_target: "CREATE", sort_order: "ASCEND", limit: 1 + WAITING_MAX };
-  const request = { ...prefixRange(bytesOf(`${name}/`)), ...oldestFirst };
+  const prefix = bytesOf(`${name}/`);
+  const request = { ...prefixRange(prefix), keys_only: true, limit: KEYS_SEARCHED };
   const { kvs = [], count } = await readRange(request, options);
-  const [holder, ...waiting] = kvs.map(claimOf);
-  if (holder === undefined) return undefined;
+  if (Number(count) > kvs.length) return { name, waiting: [], waitingCount: 0 };
+  const keys = kvs.toSorted((a, b) => Number(a.create_revision) - Number(b.create_revision));
+  const claims = keys.filter((pair) => isClaim(pair, prefix));
+  const [first] = claims;
+  if (first === undefined) return undefined;
+  // The SDK ignores data and other locks below the name, whereas etcd's clients wait for them.
+  const oldest = isOfSdk(first) ? first : (keys[0] ?? first);
+  const queue = claims.filter((claim) => claim !== oldest);
+  const [holder, waiting] = await Promise.all([
+    readClaim(oldest, options),
+    Promise.all(queue.slice(0, WAITING_MAX).map((pair) => readClaim(pair, options))),
+  ]);
   const holderLease =
     holder.lease === NO_LEASE ? undefined : await readLease(holder.lease, options);
-  return { name, holder, holderLease, waiting, waitingCount: Number(count) - 1 };
+  return { name, holder, holderLease, waiting, waitingCount: queue.length };
 }
 
-function claimOf({ key, lease = NO_LEASE, value }: GatewayPair): Claim {
-  return { key, lease, value: textOf(fromBase64(value)) ?? "" };
+/** Whether only the id of its lease follows the prefix. Some clients pad it, or use decimal. */
+function isClaim({ key, lease = NO_LEASE }: GatewayPair, prefix: Uint8Array): boolean {
+  const id = atob(key).slice(prefix.length).toLowerCase().replace(/^0+/, "");
+  return id === lease || id === BigInt(lease).toString(16);
+}
+
+/** The SDK marks the leases of its claims in the high bits of their ids (decision 81). */
+function isOfSdk({ lease = NO_LEASE }: GatewayPair): boolean {
+  return BigInt(lease) >> 52n === 0x486n;
+}
+
+async function readClaim(
+  { key, lease = NO_LEASE }: GatewayPair,
+  options: ReadOptions,
+): Promise<Claim> {
+  const { kvs } = await readRange({ key }, options);
+  return { key, lease, value: textOf(fromBase64(kvs?.[0]?.value)) ?? "" };
 }
 
 function lockNames({ ID, keys = [] }: Lease): readonly string[] {
