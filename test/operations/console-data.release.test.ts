@@ -140,6 +140,18 @@ test("the history has the value that a compaction has kept, and short-lived ones
   await expect.poll(changes).toEqual(["deleted", "C", "deleted", "AB", "A"]);
 });
 
+test("the history tells apart values that it shows alike", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  // In MessagePack, these are [nil] and [NaN]. JSON shows both as [null].
+  await store.put("alike", Uint8Array.of(0x91, 0xc0));
+  await store.put("alike", Uint8Array.of(0x91, 0xca, 0x7f, 0xc0, 0, 0));
+  const page = await openData(`data?key=${btoa("alike")}`);
+  const newest = page.locator(".history li").first();
+
+  expect(await newest.textContent()).not.toContain("the same value");
+});
+
 test("seven tabs show the same key", async (context) => {
   requireTool("chromium", context);
   await using store = await cluster().connect();

@@ -6,7 +6,7 @@ import { SourceNote } from "../source-note.tsx";
 import { textOf } from "./bytes.ts";
 import { differenceOf } from "./difference.ts";
 import { type KeyHistory, readHistory } from "./key-history.ts";
-import type { KeyVersion } from "./key-state.ts";
+import { holds, type KeyVersion } from "./key-state.ts";
 import { whenCreatedExactly } from "./revision-time.ts";
 import { useChosen } from "./use-chosen.ts";
 import { readableValues } from "./value-format.ts";
@@ -72,7 +72,7 @@ function ChangeText({
   const text = lineOf(change.value);
   const previous = before?.value === undefined ? undefined : lineOf(before.value);
   if (previous === undefined) return <pre>{text}</pre>;
-  if (previous === text) return <p class="muted">rewritten with the same value</p>;
+  if (holds(change, before?.value)) return <p class="muted">rewritten with the same value</p>;
   const { before: start, removed, added, after } = differenceOf(previous, text);
   return (
     <pre>
