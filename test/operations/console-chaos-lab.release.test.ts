@@ -99,6 +99,18 @@ test("the chaos lab has its buttons if it opens while the serving node is paused
   await page.close();
 });
 
+test("the load starts on a page that is not a secure context", async (context) => {
+  requireTool("chromium", context);
+  const page = await open("chaos-lab");
+  // Without TLS, a browser has this function only on loopback addresses.
+  await page.evaluate("delete Crypto.prototype.randomUUID");
+
+  await page.getByRole("button", { name: "Start the load" }).click();
+
+  await page.getByText(/^[1-9]\d* writes read back/).waitFor();
+  await page.close();
+});
+
 test("in the chaos lab, the keyboard kills the leader and brings it back", async (context) => {
   requireTool("chromium", context);
   const page = await open("chaos-lab");

@@ -40,7 +40,8 @@ export class WriteLoad {
   checked: { readonly writes: number; readonly at: number } | undefined;
   /** The writes that wait for their acknowledgement, with the time of their first attempt. */
   readonly waiting = new Map<string, number>();
-  readonly #prefix = `chaos-lab/${crypto.randomUUID()}/`;
+  // Without TLS, `crypto.randomUUID` exists only on loopback addresses.
+  readonly #prefix = `chaos-lab/${crypto.getRandomValues(new BigUint64Array(1))}/`;
   readonly #keys: string[] = [];
   #node = "";
   #count = 0;
