@@ -151,6 +151,17 @@ test("the event list states its total", async (context) => {
   await expect.poll(() => page.locator(".events li").count()).toBeGreaterThan(10);
 });
 
+test("an event of another day has its date", async (context) => {
+  requireTool("chromium", context);
+  const page = await openPage(await cluster().leader());
+  const time = page.locator(".events time").first();
+  const year = new Date((await time.getAttribute("datetime")) ?? "").getFullYear();
+
+  await page.clock.setFixedTime(Date.now() + 3 * 86_400_000);
+
+  await time.getByText(String(year)).waitFor();
+});
+
 test("continues with another node when the one that served it dies", async (context) => {
   requireTool("chromium", context);
   const [served] = cluster().nodes as [NodeProcess];

@@ -1,6 +1,6 @@
 import type { ClusterEvent } from "@holdfast/health";
 import { useState } from "preact/hooks";
-import { timeOfDay } from "./format.ts";
+import { moment } from "./format.ts";
 import { ListTotal } from "./list-total.tsx";
 import { NOT_FOUND } from "./request-failure.ts";
 import { get } from "./requests.ts";
@@ -35,7 +35,7 @@ export function EventList({
           <ol class="events">
             {events.slice(0, limit).map(({ node, number: id, time, severity, text }) => (
               <li key={`${node} ${id}`} class={severity}>
-                <time dateTime={time}>{timeOfDay(Date.parse(time))}</time>
+                <time dateTime={time}>{moment(Date.parse(time))}</time>
                 <b>{node}</b>
                 <span>{text}</span>
               </li>

@@ -22,6 +22,12 @@ export function timeOfDay(ms: number): string {
   return new Date(ms).toLocaleTimeString([], { hour12: false });
 }
 
+/** Formats a moment as its time of day, with the date unless it is today. */
+export function moment(ms: number): string {
+  const date = new Date(ms).toLocaleDateString();
+  return date === new Date().toLocaleDateString() ? timeOfDay(ms) : `${date} ${timeOfDay(ms)}`;
+}
+
 /** Formats the time since a moment, such as `5 s ago`; a moment of another day as its date. */
 export function ago(ms: number): string {
   const seconds = Math.max(0, Math.floor((Date.now() - ms) / 1_000));

@@ -1,4 +1,4 @@
-import { timeOfDay } from "./format.ts";
+import { moment } from "./format.ts";
 import { FORBIDDEN } from "./request-failure.ts";
 import type { Source } from "./source.ts";
 
@@ -20,7 +20,7 @@ export function SourceNote({
       return (
         <p class="source stale" role="status">
           <b>Stale:</b> {source.reason}.
-          {source.readAt !== undefined && ` Last updated at ${timeOfDay(source.readAt)}.`}
+          {source.readAt !== undefined && ` Last updated at ${moment(source.readAt)}.`}
         </p>
       );
     case "failed":
