@@ -11,7 +11,9 @@ const PASSWORD = "example";
 const KEY = `key=${encodeURIComponent(btoa("app/token"))}`;
 
 const cluster = sharedCluster(() =>
-  isInstalled("chromium") ? { limits: { quotaBytes: 256 * 1024 * 1024 } } : undefined,
+  isInstalled("chromium")
+    ? { enableFaults: true, limits: { quotaBytes: 256 * 1024 * 1024 } }
+    : undefined,
 );
 const open = sharedBrowser();
 const address = (): string => (cluster().nodes as [NodeProcess])[0].client;
@@ -86,6 +88,22 @@ test("a logout ends the login in every tab, and removes the key from their URLs"
     expect(await tab.evaluate("location.hash")).toBe("#/data");
     expect(await tab.evaluate("JSON.stringify(sessionStorage)")).not.toContain("root");
   }
+});
+
+test("after a logout, the browser keeps no token, even in a tab that has left the console", async (context) => {
+  requireTool("chromium", context);
+  const first = await open(address(), "data");
+  const response = first.waitForResponse("**/v3/auth/authenticate");
+  await logIn(first, "root");
+  const { token } = await (await response).json();
+  await first.getByRole("button", { name: "app/" }).waitFor();
+  const away = await duplicateTab(first);
+  await away.goto(`http://${address()}/version`);
+
+  await first.getByRole("button", { name: "Log out root" }).click();
+
+  const stored = () => away.evaluate("JSON.stringify([sessionStorage, localStorage])");
+  await expect.poll(stored).not.toContain(token.slice(-20));
 });
 
 test("a user sees no size of the store, and no value after losing the role", async (context) => {

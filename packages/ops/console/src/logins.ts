@@ -8,20 +8,28 @@ export interface Login {
   readonly keyspace: string;
   readonly name: string;
   readonly token: string;
-  /** The value of {@link LOGOUT_KEY} at the time of the login. */
-  readonly lastLogout: string | null;
+  /** The time of the login, which identifies it in {@link ENDS_KEY}. */
+  readonly id: number;
 }
 
 /** In the session storage, which the browser copies when it duplicates or restores a tab. */
 const LOGINS_KEY = "holdfast-logins";
 /**
- * The time of the last logout, in the local storage, which all tabs share. Unlike a message, it
- * also reaches a tab that was suspended or closed at that time.
+ * The local storage, which all tabs share, has the end of each token, and the session storage only
+ * the rest. Nodes cannot revoke a single token, so a logout removes these ends instead. That also
+ * ruins the copies in tabs that are closed, suspended or on another page.
  */
-const LOGOUT_KEY = "holdfast-logout";
+const ENDS_KEY = "holdfast-token-ends";
+/** The characters in such an end. They are part of the signature, and too many to guess. */
+const END_LENGTH = 32;
+/** A browser forgets the oldest logins beyond this number. */
+const LOGINS_MAX = 100;
 
 export const logins: Signal<readonly Login[]> = signal(
-  JSON.parse(sessionStorage.getItem(LOGINS_KEY) ?? "[]"),
+  JSON.parse(sessionStorage.getItem(LOGINS_KEY) ?? "[]").map((login: Login) => ({
+    ...login,
+    token: login.token + (tokenEnds().get(login.id) ?? ""),
+  })),
 );
 
 /** The keyspaces that ask for a login, each with the reason. The reason is empty at first. */
@@ -52,8 +60,11 @@ export function addLogin(name: string, token: string): void {
   const keyspace = /^([^~]+)~\d+~/.exec(token)?.[1] ?? "";
   const others = logins.value.filter((login) => login.keyspace !== keyspace);
   const stillLocked = [...lockedKeyspaces.value].filter(([locked]) => locked !== keyspace);
+  const id = Date.now();
+  const ends = [...tokenEnds(), [id, token.slice(-END_LENGTH)]];
+  localStorage.setItem(ENDS_KEY, JSON.stringify(ends.slice(-LOGINS_MAX)));
   batch(() => {
-    store([...others, { keyspace, name, token, lastLogout: localStorage.getItem(LOGOUT_KEY) }]);
+    store([...others, { keyspace, name, token, id }]);
     lockedKeyspaces.value = new Map(keyspace === "" ? [] : stillLocked);
     if (interrupted?.keyspace === keyspace && interrupted.name === name) {
       replaceAddress(interrupted.link);
@@ -68,7 +79,7 @@ export function addLogin(name: string, token: string): void {
 /** Ends all logins in all tabs, unless the user wants to keep a draft. */
 export function logOut(): void {
   if (!discardDraft()) return;
-  localStorage.setItem(LOGOUT_KEY, String(Date.now()));
+  localStorage.removeItem(ENDS_KEY);
   end(logins.value, "");
 }
 
@@ -87,7 +98,7 @@ export function forgetClusterLogin(): void {
 }
 
 function followLogout(): void {
-  if (logins.value.some(({ lastLogout }) => lastLogout !== localStorage.getItem(LOGOUT_KEY)))
+  if (logins.value.some(({ id }) => !tokenEnds().has(id)))
     end(logins.value, "You have logged out in another tab.");
 }
 
@@ -112,7 +123,12 @@ function lock(keyspaces: readonly string[], reason: string): void {
   lockedKeyspaces.value = new Map([...lockedKeyspaces.value, ...added]);
 }
 
+function tokenEnds(): ReadonlyMap<number, string> {
+  return new Map(JSON.parse(localStorage.getItem(ENDS_KEY) ?? "[]"));
+}
+
 function store(all: readonly Login[]): void {
-  sessionStorage.setItem(LOGINS_KEY, JSON.stringify(all));
+  const cut = all.map((login) => ({ ...login, token: login.token.slice(0, -END_LENGTH) }));
+  sessionStorage.setItem(LOGINS_KEY, JSON.stringify(cut));
   logins.value = all;
 }
