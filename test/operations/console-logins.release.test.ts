@@ -106,6 +106,45 @@ test("after a logout, the browser keeps no token, even in a tab that has left th
   await expect.poll(stored).not.toContain(token.slice(-20));
 });
 
+test("an isolated node that does not know the user does not end the login", async (context) => {
+  requireTool("chromium", context);
+  const isolated = cluster().nodes.at(-1) as NodeProcess;
+  const send = (method: string, path: string, body: object, headers = {}) =>
+    fetch(`http://${isolated.client}${path}`, { method, body: JSON.stringify(body), headers });
+  const login = await send("POST", "/v3/auth/authenticate", { name: "root", password: PASSWORD });
+  const { token: authorization } = (await login.json()) as { readonly token: string };
+  const inject = async (faults: object): Promise<void> =>
+    expect((await send("PUT", "/faults", faults, { authorization })).status).toBe(200);
+  await inject({ links: { "*": { send: { blocked: true }, receive: { blocked: true } } } });
+  context.onTestFinished(() => inject({}));
+  await administer(`user add newcomer:${PASSWORD}`);
+  const page = await open(address(), "overview");
+  await logIn(page, "newcomer");
+
+  const report = `http://${isolated.client}/console/node*`;
+  expect((await page.waitForResponse(report)).status()).toBe(401);
+  // The page repeats the request only while it has a login.
+  await page.waitForResponse(report);
+
+  expect(await page.getByRole("button", { name: "Log out newcomer" }).count()).toBe(1);
+});
+
+test("a user can log in again after the node that served the page has died", async (context) => {
+  requireTool("chromium", context);
+  const served = cluster().nodes.at(-1) as NodeProcess;
+  const page = await logIn(await open(served.client, "overview"), "root");
+  const degraded = page.getByRole("heading", { name: /^Degraded/ });
+  await page.getByRole("heading", { name: /^Healthy/ }).waitFor();
+  await served.kill();
+  context.onTestFinished(() => served.start());
+  await degraded.waitFor();
+
+  await page.getByRole("button", { name: "Log out root" }).click();
+  await logIn(page, "root");
+
+  await degraded.waitFor();
+});
+
 test("a user sees no size of the store, and no value after losing the role", async (context) => {
   requireTool("chromium", context);
   await administer("user grant-role reader app");

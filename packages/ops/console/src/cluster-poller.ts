@@ -50,7 +50,8 @@ export class ClusterPoller {
   #isStopped = false;
 
   start(): void {
-    void this.#follow("");
+    // At a later login, the node that served the page may have died.
+    for (const url of new Set(["", gateway.value])) void this.#follow(url);
   }
 
   stop(): void {
@@ -120,7 +121,7 @@ export class ClusterPoller {
       const isUp = known?.isUp === true && !(isSilent && member.isConnected === false);
       return { ...SILENT, ...known, url, name, member, isUp };
     });
-    const urls = new Set(["", ...nodes.map(({ url }) => url)]);
+    const urls = new Set(["", gateway.value, ...nodes.map(({ url }) => url)]);
     for (const url of this.#nodes.keys()) if (!urls.has(url)) this.#nodes.delete(url);
     nodes.sort((a, b) => a.name.localeCompare(b.name));
     const failure = own?.isUp ? "this node has not joined a cluster yet" : own?.failure?.message;

@@ -17,7 +17,7 @@ import {
 import { duration } from "./format.ts";
 import { keyspacesSummary } from "./keyspace-state.ts";
 import type { LoadSample, NodeReport, ReportedKeyspace, ReportedMember } from "./node-report.ts";
-import type { RequestFailure } from "./request-failure.ts";
+import { type RequestFailure, UNAUTHORIZED } from "./request-failure.ts";
 import { LOADING, type Source } from "./source.ts";
 
 /** A node as this browser sees it. */
@@ -91,12 +91,14 @@ export function clusterSource(cluster: ClusterState): Source<ClusterState> {
 
 /**
  * Returns the URL of the node that should answer the requests of the pages. A node with a leader is
- * best, then the one that serves the console, then the current one.
+ * best, then the one that serves the console, then the current one. If no node accepts the
+ * login, one that has rejected it can issue the next.
  */
 export function gatewayOf({ nodes }: ClusterState, current: string): string {
   const rank = ({ url, report }: SeenNode): number =>
     (report?.leaderId ? 4 : 0) + (url === "" ? 2 : 0) + (url === current ? 1 : 0);
-  return nodes.filter(({ isUp }) => isUp).sort((a, b) => rank(b) - rank(a))[0]?.url ?? "";
+  const [best] = nodes.filter(({ isUp }) => isUp).sort((a, b) => rank(b) - rank(a));
+  return (best ?? nodes.find(({ failure }) => failure?.status === UNAUTHORIZED))?.url ?? current;
 }
 
 /** The cluster state in one sentence, with one more for details. */

@@ -1,3 +1,4 @@
+export const UNAUTHORIZED = 401;
 export const FORBIDDEN = 403;
 export const NOT_FOUND = 404;
 /** A timeout, an overload and a cancelled call: the same request may succeed the next time. */
