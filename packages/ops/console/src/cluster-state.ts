@@ -119,6 +119,11 @@ export function bestReport({ nodes }: ClusterState): NodeReport | undefined {
     .toSorted((a, b) => b.term - a.term || b.committed - a.committed)[0];
 }
 
+/** Whether the user has the role `root`, or authentication is off. Only then are sizes reported. */
+export function isRootIn(cluster: ClusterState): boolean {
+  return bestReport(cluster)?.stateBytes !== undefined;
+}
+
 /** Returns the named keyspaces, by name. */
 export function keyspacesOf(cluster: ClusterState): readonly ReportedKeyspace[] {
   // A node that is cut off takes all keyspaces for unavailable, and may have as many entries as the
@@ -158,6 +163,7 @@ function viewOf(cluster: ClusterState): ClusterView {
   );
   const keyspaces = keyspacesOf(cluster).map((one) => ({
     id: 0,
+    stateBytes: 0,
     replicas: one.nodes.length,
     ...one,
   }));
@@ -179,6 +185,7 @@ function statusOf(node: SeenNode): EndpointStatus {
     };
   const { role, term, lastIndex, applied, coded } = report;
   return {
+    stateBytes: 0,
     ...report,
     kind: "up",
     endpoint,

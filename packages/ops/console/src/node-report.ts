@@ -23,7 +23,8 @@ export interface NodeReport
   readonly lastIndex: number;
   readonly committed: number;
   readonly applied: number;
-  readonly stateBytes: number;
+  /** Only for the role `root`, because it includes keys that other users may not read. */
+  readonly stateBytes?: number;
   /** Size limit of the state; negative if there is none. */
   readonly quotaBytes: number;
   /** `undefined` if the system does not report it. */
@@ -57,17 +58,9 @@ export type ReportedMember = ClusterMember;
 /** A named keyspace, without its settings. */
 export type ReportedKeyspace = Pick<
   KeyspaceDescription,
-  | "name"
-  | "health"
-  | "leader"
-  | "revision"
-  | "stateBytes"
-  | "alarms"
-  | "nodes"
-  | "members"
-  | "quorum"
+  "name" | "health" | "leader" | "revision" | "alarms" | "nodes" | "members" | "quorum"
 > &
-  Partial<Pick<KeyspaceDescription, "standbys">>;
+  Partial<Pick<KeyspaceDescription, "standbys" | "stateBytes">>;
 
 /** The load of one second. Durations are in ms. */
 export type LoadSample = readonly [

@@ -9,7 +9,10 @@ const COMPACTION_SHARE = 0.9;
 /** The quota use of the `default` keyspace on its fullest node. Empty without a quota. */
 export function QuotaUse({ state }: { readonly state: ClusterState }) {
   const [fullest] = state.nodes
-    .flatMap(({ isUp, report }) => (isUp && report && report.quotaBytes > 0 ? [report] : []))
+    .flatMap(({ isUp, report }) => {
+      const { stateBytes, quotaBytes = 0 } = report ?? {};
+      return isUp && stateBytes !== undefined && quotaBytes > 0 ? { stateBytes, quotaBytes } : [];
+    })
     .toSorted((a, b) => b.stateBytes / b.quotaBytes - a.stateBytes / a.quotaBytes);
   if (fullest === undefined) return null;
   const { stateBytes, quotaBytes } = fullest;

@@ -142,7 +142,8 @@ export class ClientEdge {
       hasGateway: this.#options.gateway !== false,
       access: new WebAccess(() => node.services.replica, logger, settings),
       logger,
-      report: (since) => nodeReport(this.#served.default.services, this.#history, since),
+      report: (since, user) =>
+        nodeReport(this.#served.default.services, this.#history, since, user),
       clients: () => frequentClients(node.services.meter.samples),
       faults,
       events,

@@ -5,6 +5,7 @@ import {
   bestReport,
   clusterSource,
   distinctNodes,
+  isRootIn,
   isWorking,
   keyspacesOf,
   type SeenNode,
@@ -15,14 +16,13 @@ import { CONDITIONS, conditionOf, keyspacesSummary, moveOf } from "../keyspace-s
 import type { ReportedKeyspace } from "../node-report.ts";
 import { SourceNote } from "../source-note.tsx";
 import { StateIcon } from "../state-icon.tsx";
-import { useIsRoot } from "../use-is-root.ts";
 
 const EVENTS_SHOWN = 15;
 
 /** Shows which node holds which replica, and what moves. */
 export function Keyspaces() {
   const state = cluster.value;
-  const hasSizes = useIsRoot();
+  const hasSizes = isRootIn(state);
   const report = bestReport(state);
   const keyspaces = keyspacesOf(state);
   if (report === undefined) return <SourceNote source={clusterSource(state)} />;
@@ -150,7 +150,7 @@ function KeyspaceRow({
         );
       })}
       <td class="number">{number(revision)}</td>
-      {hasSize && <td class="number">{byteCount(stateBytes)}</td>}
+      {hasSize && <td class="number">{stateBytes === undefined ? "–" : byteCount(stateBytes)}</td>}
     </tr>
   );
 }

@@ -6,6 +6,7 @@ import {
   type ClusterState,
   clusterSource,
   distinctNodes,
+  isRootIn,
   problemsOf,
   roleOf,
   type SeenNode,
@@ -21,7 +22,6 @@ import { SourceNote } from "../source-note.tsx";
 import { StateIcon } from "../state-icon.tsx";
 import { TopClients } from "../top-clients.tsx";
 import { TransferBar } from "../transfer-bar.tsx";
-import { useIsRoot } from "../use-is-root.ts";
 
 const RANGES = [
   { label: "5 minutes", seconds: 300 },
@@ -32,8 +32,7 @@ const EVENTS_SHOWN = 10;
 export function Overview() {
   const state = cluster.value;
   const source = clusterSource(state);
-  // The sizes include keys that other users may not read.
-  const isRoot = useIsRoot();
+  const isRoot = isRootIn(state);
   if (source.value === undefined) return <SourceNote source={source} />;
   return (
     <>
@@ -42,7 +41,7 @@ export function Overview() {
         <ProblemCard key={`${finding.problem}${finding.cause}`} finding={finding} />
       ))}
       <SourceNote source={source} />
-      {isRoot && <QuotaUse state={state} />}
+      <QuotaUse state={state} />
       <Charts nodes={state.nodes} />
       <NodeTable state={state} hasSizes={isRoot} />
       {isRoot && <TopClients />}
@@ -186,7 +185,7 @@ function NodeRow({ node, state, hasSizes }: TableProps & { readonly node: SeenNo
       </td>
       {hasSizes && (
         <td class="number" data-label="Data">
-          {report ? byteCount(report.stateBytes) : "–"}
+          {report?.stateBytes === undefined ? "–" : byteCount(report.stateBytes)}
         </td>
       )}
       <td class="number" data-label="Free disk">

@@ -1,6 +1,6 @@
 import { extname } from "node:path";
 import { gunzipSync } from "node:zlib";
-import type { FrequentClient } from "@holdfast/api";
+import type { FrequentClient, Identity } from "@holdfast/api";
 import type { NodeReport } from "@holdfast/console";
 import type { Authorization } from "@holdfast/grpc-http2";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -18,8 +18,8 @@ const PAGE = "index.html";
 const CACHE_FOREVER = "public, max-age=31536000, immutable";
 
 export interface NodeReportSource {
-  /** Describes this node, with its load after a second. */
-  report(since: number): NodeReport;
+  /** Describes this node to a user, with its load after a second. */
+  report(since: number, user?: Identity): NodeReport;
 }
 
 /** Adds the console at `/console`. Its files contain no data, so everybody may read them. */
@@ -42,9 +42,9 @@ export async function nodeReportRoute(
   app: FastifyInstance,
   { report, authorize }: NodeReportSource & { readonly authorize: Authorization },
 ): Promise<void> {
-  requirePermission(app, "/console/node", authorize);
-  app.get<{ Querystring: { readonly since?: string } }>("/console/node", ({ query }) =>
-    report(Number(query.since) || 0),
+  const users = requirePermission(app, "/console/node", authorize);
+  app.get<{ Querystring: { readonly since?: string } }>("/console/node", (request) =>
+    report(Number(request.query.since) || 0, users.get(request)),
   );
 }
 

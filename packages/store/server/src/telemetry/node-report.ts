@@ -1,3 +1,4 @@
+import { type Identity, rootProblem } from "@holdfast/api";
 import { BUILD, problemText } from "@holdfast/base";
 import type { NodeReport } from "@holdfast/console";
 import type { Keyspaces } from "@holdfast/keyspaces";
@@ -14,11 +15,13 @@ export function nodeReport(
   services: ClientServices,
   history: LoadHistory,
   since: number,
+  user: Identity | undefined,
 ): NodeReport {
   const { replica, cluster, maintenance } = services;
   const { node, certificates, space, faults } = services.edge;
   const status = replica.status();
   const coded = nodeProblems(services);
+  const hasSizes = rootProblem(replica.auth, user) === undefined;
   return {
     name: status.name,
     version: BUILD.version,
@@ -30,7 +33,7 @@ export function nodeReport(
     lastIndex: status.lastIndex,
     committed: status.committed,
     applied: status.applied,
-    stateBytes: status.stateBytes,
+    ...(hasSizes && { stateBytes: status.stateBytes }),
     quotaBytes: status.quotaBytes,
     diskFreeBytes: space?.status.freeBytes,
     isDiskFull: status.diskFullReason !== undefined,
@@ -57,13 +60,16 @@ export function nodeReport(
       jointHalf: jointHalf === "both" ? undefined : jointHalf,
       clientUrl: certificates.urlOf("client", clientEndpoints),
     })),
-    ...keyspacesReport(node.keyspaces),
+    ...keyspacesReport(node.keyspaces, hasSizes),
     load: history.after(since),
   };
 }
 
 /** Leaves out the settings, because every user of `default` may read the report. */
-function keyspacesReport(keyspaces: Keyspaces): Pick<NodeReport, "keyspaces" | "drainedNodes"> {
+function keyspacesReport(
+  keyspaces: Keyspaces,
+  hasSizes: boolean,
+): Pick<NodeReport, "keyspaces" | "drainedNodes"> {
   const all = keyspaces.list();
   if (all.length === 0) return {};
   return {
@@ -74,7 +80,7 @@ function keyspacesReport(keyspaces: Keyspaces): Pick<NodeReport, "keyspaces" | "
         health,
         leader,
         revision,
-        stateBytes,
+        ...(hasSizes && { stateBytes }),
         alarms,
         nodes,
         standbys,

@@ -60,6 +60,17 @@ test("a secured node describes itself only to users, but serves the page for the
   expect((await fetch(`${url}/console/node`, { headers: { authorization } })).status).toBe(200);
 });
 
+test("only root gets the size of the store", async () => {
+  const node = await SecuredNode.open();
+  const reportFor = async (user: "nothing" | "root") => {
+    const headers = { authorization: node.tokens.get(user) ?? "" };
+    return (await fetch(`${node.edge.url}/console/node`, { headers })).json();
+  };
+
+  expect(await reportFor("nothing")).not.toHaveProperty("stateBytes");
+  expect(await reportFor("root")).toHaveProperty("stateBytes");
+});
+
 test("only root sees the clients, with their users", async () => {
   const node = await SecuredNode.open();
   const { url } = node.edge;
