@@ -356,6 +356,7 @@ test("after a lost connection, a node repeats a read, but not a write", async ()
   const pause = (paused: boolean) =>
     clientAt(holder).call("Admin/ChangeMembership", { healing: { paused } });
   await eventually(() => pause(true).catch(() => false));
+  onTestFinished(async () => void (await eventually(() => pause(false).catch(() => false))));
   await create("cut");
   const client = clientAt(forwarder, choose("cut"));
   await client.put("count");
@@ -370,9 +371,9 @@ test("after a lost connection, a node repeats a read, but not a write", async ()
   expect((await write).details).toContain("possibly due to connection lost");
   await fetch(faults, { method: "DELETE" });
   expect(await read).toBe("");
-  expect(await version()).toBe("2");
+  // The lost response may also have been a rejection, for example during an election.
+  expect(await version()).toBeOneOf(["1", "2"]);
   await keyspaces.drop("cut", patiently());
-  await eventually(() => pause(false).catch(() => false));
 });
 
 test("no request fails and no write repeats while a replica moves and the leader's node stops", async () => {
