@@ -371,8 +371,7 @@ test("after a lost connection, a node repeats a read, but not a write", async ()
   expect((await write).details).toContain("possibly due to connection lost");
   await fetch(faults, { method: "DELETE" });
   expect(await read).toBe("");
-  // The lost response may also have been a rejection, for example during an election.
-  expect(await version()).toBeOneOf(["1", "2"]);
+  expect(await version()).toBe("2");
   await keyspaces.drop("cut", patiently());
 });
 
