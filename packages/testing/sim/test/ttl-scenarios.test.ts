@@ -173,6 +173,20 @@ test("neither does a first key whose put is proposed again after that election",
   await expectExpiry(cluster, "token", deadline, SKEW_MS);
 });
 
+test("a key expires although its node restarts with an uncommitted membership change", async () => {
+  const cluster = await Scenario.start({ nodes: 1, writeMs: 30 });
+  const deadline = await put(cluster, "token", 40);
+  await cluster.run(5_000);
+  // The node stops before it has stored the commit index.
+  await cluster.operate((replica, call) =>
+    replica.changeMembership({ kind: "pause-healing" }, call),
+  );
+
+  await restartAfter(cluster, 1_000);
+
+  await expectExpiry(cluster, "token", deadline, SKEW_MS);
+});
+
 test("keys with different deadlines take no leases", async () => {
   const cluster = await Scenario.start();
   const client = cluster.connect();

@@ -12,7 +12,7 @@ export interface KeyExpiryDeps extends Pick<MemberContext, "clock" | "logger"> {
   readonly state: Pick<ActiveState, "machine">;
   readonly session: Pick<NodeSession, "propose">;
   readonly ttlClock: Pick<TtlClock, "ofLeader">;
-  /** Whether every member that can still take part reads the operations of deadlines. */
+  /** Whether feature level 6, which introduces deadlines, is committed. */
   supportsDeadlines(): boolean;
 }
 

@@ -105,6 +105,8 @@ export class MemberLeases {
 
   /** An older build may still return while the entry that raises the version can be truncated. */
   get #supportsDeadlines(): boolean {
+    // A logged clock proves the level, even while a later membership change is uncommitted.
+    if (this.#state.machine.deadlines.clock !== undefined) return true;
     const { membership, membershipIndex, commit } = this.#core.status();
     if (membership.clusterVersion < SIXTH_LEVEL) return false;
     this.#isLevelCommitted ||= membershipIndex <= commit;
