@@ -74,6 +74,16 @@ test("packing twice gives the same bytes", { timeout: 3 * MINUTES }, async () =>
   }
 });
 
+test("packing removes an earlier version from packed/", { timeout: 3 * MINUTES }, async () => {
+  const directory = join(ROOT, "packed");
+  await mkdir(directory, { recursive: true });
+  await writeFile(join(directory, "holdfast-0.0.1.tgz"), "");
+
+  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/release/pack.mjs")]);
+
+  expect((await readdir(directory)).sort()).toEqual(archives.map((path) => basename(path)));
+});
+
 test("the packages' manifests and types are valid for npm and TypeScript", async () => {
   for (const path of packages) {
     await run("publint", ["--strict", path]);
