@@ -8,7 +8,7 @@ import type { Results, Run } from "./results.ts";
 import { outcomeOf, statusOf } from "./status.ts";
 
 export const PACK = "node scripts/release/pack.mjs";
-/** `npm run pack` would skip the build for a user who has set `ignore-scripts`. */
+/** Builds explicitly, because `npm run pack` skips `prepack` if `ignore-scripts` is set. */
 export const BUILD: string = `npm run prepack && ${PACK}`;
 
 const INTERRUPTIONS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
