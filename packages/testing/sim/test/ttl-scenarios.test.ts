@@ -120,6 +120,26 @@ test("a single node logs a backward jump with the put that notices it", async ()
   expect(await keysOf(cluster)).toEqual([]);
 });
 
+test.each([1, 2, 3, 4, 5, 6])(
+  "so does one that loses power right after that put; seed %i",
+  async (seed) => {
+    const cluster = await Scenario.start({ nodes: 1, writeMs: 30 }, seed);
+    const client = cluster.connect();
+    await cluster.call(client.put("first", "", { ttlSeconds: 1 }));
+    await cluster.run(300_000);
+    const node = cluster.leader;
+    node.wallClockOffsetMs = -24 * HOUR_MS;
+    const deadline = cluster.timeline.now + 40_000;
+
+    await cluster.call(
+      client.put("token", "", { ttlSeconds: 40 }).then(() => cluster.turnOff(node, true)),
+    );
+    cluster.start(node);
+
+    await expectExpiry(cluster, "token", deadline, SKEW_MS);
+  },
+);
+
 test("a wall clock that was behind, and is right after a restart, expires no key early", async () => {
   const cluster = await Scenario.start({ nodes: 1 });
   const deadline = await put(cluster, "token", 40);

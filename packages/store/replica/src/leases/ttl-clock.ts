@@ -20,7 +20,7 @@ const SLEW_RATE = 0.0005;
 /** The fraction by which the leader's clock may run faster than that of another member. */
 const DRIFT_RATE = 2 * SLEW_RATE;
 /** A put is not dated by wall clocks that differ more, in ms, because it could expire that late. */
-const UNCERTAINTY_MS_MAX: Millis = 2_000;
+export const UNCERTAINTY_MS_MAX: Millis = 2_000;
 
 /** The bounds of a leader's clock at a time of this member's monotonic clock. */
 interface Reading {
