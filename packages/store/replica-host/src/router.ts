@@ -14,7 +14,7 @@ import type { LocalReplicas } from "./local-replicas.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { OpenReplica } from "./open-replica.ts";
 import { namesOf, type OutlierDetector, stalenessOf } from "./outliers/outlier-detector.ts";
-import { isStale, type ServingMode, servingMode } from "./outliers/serving-mode.ts";
+import { isStale, isUndecided, type ServingMode, servingMode } from "./outliers/serving-mode.ts";
 
 /**
  * When no node has taken a call, the pause before the next round doubles from the first value to
@@ -190,6 +190,16 @@ export class Router {
     return this.#modeOf(name) === "isolated";
   }
 
+  /**
+   * Whether a call that requires a leader should wait, because the local replica has only just lost
+   * it. "No leader" would be premature: an election may end, or a peer may still have the leader.
+   */
+  awaitsLeader(name: string, scope: CallScope): boolean {
+    const status = scope === "quorum" ? this.local(name, scope)?.replica.status() : undefined;
+    if (status === undefined || status.leader !== undefined || status.lacksQuorum) return false;
+    return isUndecided(stalenessOf(status));
+  }
+
   /** Whether this process has just stalled for lack of CPU time. */
   get hasStalled(): boolean {
     return this.#deps.outliers.stall > STARVED_STALL;
@@ -219,6 +229,7 @@ export class Router {
    */
   async forward(chosen: string | Destination, call: ClientCall): Promise<Interruption | undefined> {
     const keyspace = typeof chosen === "string" ? await this.#find(chosen, call) : chosen;
+    await this.#untilDecided(keyspace.name, call);
     for (let repeats = 0; repeats <= REPEATS_MAX; repeats++) {
       const attempt = await this.#runOnce(keyspace, call);
       if (attempt === "ended") return undefined;
@@ -414,6 +425,16 @@ export class Router {
     const { clusterId: id } = system.identity();
     if (id === undefined) throw new NoLeaderError("this node does not belong to a cluster");
     return { name, id };
+  }
+
+  async #untilDecided(name: string, call: ClientCall): Promise<void> {
+    while (!call.isCancelled()) {
+      const { requireLeader, timeoutMs } = call.context();
+      // The client gets the reason before its own deadline.
+      if (!requireLeader || timeoutMs <= PAUSE_MS.max || !this.awaitsLeader(name, call.scope))
+        return;
+      await new Promise<void>((resume) => this.#host.clock.timer(PAUSE_MS.first, resume));
+    }
   }
 
   /** Offers a call to the replicas until one starts it. */

@@ -6,7 +6,12 @@
 export type ServingMode = "local" | "forwarding" | "isolated";
 
 /** In election timeouts. A normal election takes up to two. */
-const STALENESS = { recovered: 0.5, forwarding: 2, isolated: 3 };
+const STALENESS = { recovered: 0.5, forwarding: 2, decided: 2.5, isolated: 3 };
+
+/** Whether a replica without a leader may be about to get one, or to start forwarding. */
+export function isUndecided(staleness: number): boolean {
+  return staleness < STALENESS.decided;
+}
 
 export interface ServingConditions {
   /** How far the replica may be behind, in election timeouts. */

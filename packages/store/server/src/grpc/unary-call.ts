@@ -77,8 +77,12 @@ export function contextOf(
     caller,
     identity: identityOf(call),
     timeoutMs: remainingMs(call.getDeadline()),
-    requireLeader: call.metadata.get("hasleader")[0] === "true",
+    requireLeader: requiresLeader(call),
   };
+}
+
+export function requiresLeader({ metadata }: { readonly metadata: Metadata }): boolean {
+  return metadata.get("hasleader")[0] === "true";
 }
 
 /** Returns the user that the authorization has recognized, which the types of grpc-js lack. */

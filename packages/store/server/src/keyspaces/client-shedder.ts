@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { type CallConnection, type CallStatus, StreamCall } from "@holdfast/grpc-http2";
 import type { Node, OpenReplica } from "@holdfast/replica-host";
-import { contextOf } from "../grpc/unary-call.ts";
+import { requiresLeader } from "../grpc/unary-call.ts";
 import { isSerializable, NO_LEADER, type Respond, type RoutedCall, reject } from "./routed-call.ts";
 import type { ServedKeyspaces } from "./served-keyspaces.ts";
 
@@ -85,9 +85,7 @@ export class ClientShedder {
       });
     this.#goaways.set(connection, sent);
     // GOAWAY goes first. Otherwise round robin could pick this connection for the retry.
-    void sent.then(() =>
-      reject(call, respond, contextOf(call).requireLeader ? NO_LEADER : NO_CONNECTION),
-    );
+    void sent.then(() => reject(call, respond, requiresLeader(call) ? NO_LEADER : NO_CONNECTION));
     return true;
   }
 
@@ -95,7 +93,7 @@ export class ClientShedder {
   #isolated(open: OpenReplica): void {
     this.#endStreams(
       open,
-      (call, path) => path === KEEP_ALIVE || (path === WATCH && contextOf(call).requireLeader),
+      (call, path) => path === KEEP_ALIVE || (path === WATCH && requiresLeader(call)),
     );
     const moveWatches = (): void => {
       if (!this.#node.router.isIsolated(open.name)) return;

@@ -14,7 +14,7 @@ import {
 import { DEFAULT_KEYSPACE, KeyspaceError } from "@holdfast/keyspaces";
 import { mayRetryCall, type Node } from "@holdfast/replica-host";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
-import { contextOf } from "../grpc/unary-call.ts";
+import { requiresLeader } from "../grpc/unary-call.ts";
 import { ClientShedder } from "./client-shedder.ts";
 import type { Forwarder } from "./forwarder.ts";
 import { OF_THE_CLUSTER } from "./keyspace-access.ts";
@@ -145,7 +145,7 @@ export class KeyspaceDispatch implements Overload {
     if (path === WATCH) {
       return (call, respond) => {
         // `clientv3` and jetcd close a watch permanently after "no leader", whatever its cause.
-        if (!contextOf(call).requireLeader)
+        if (!requiresLeader(call))
           (call as StreamCall).replaceFailure = (one) =>
             one.details === NO_LEADER.details ? STOPPED : one;
         this.#serve(this.#choose(call), method, call, respond);
@@ -167,7 +167,7 @@ export class KeyspaceDispatch implements Overload {
     if (port !== undefined) call.keyspacePort = port.endpoints;
     const scope = scopeOf(method, call);
     const open = router.local(choice, scope);
-    if (open === undefined) {
+    if (open === undefined || (requiresLeader(call) && router.awaitsLeader(choice, scope))) {
       // The other node may listen only on loopback, and so admit everyone.
       const closed = this.#served.gate.rejection(method.path);
       if (closed !== undefined) return reject(call, respond, closed);
