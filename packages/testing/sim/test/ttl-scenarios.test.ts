@@ -140,6 +140,21 @@ test.each([1, 2, 3, 4, 5, 6])(
   },
 );
 
+test("a follower's outdated put does not make the leader reject puts again", async () => {
+  const cluster = await Scenario.start();
+  await put(cluster, "before", 600);
+  const outdated = cluster.followers[0].process?.replica?.leases.putTime();
+  for (const machine of cluster.machines) machine.wallClockOffsetMs = -24 * HOUR_MS;
+  await cluster.run(11_000);
+
+  const time = await cluster.operate(async (replica, call) => {
+    await replica.propose(putOperation("late", "", { ttlSeconds: 600, ...outdated }), call);
+    return replica.leases.putTime();
+  });
+
+  expect(time?.clockOffsetMs).toBeCloseTo(24 * HOUR_MS, -4);
+});
+
 test("a wall clock that was behind, and is right after a restart, expires no key early", async () => {
   const cluster = await Scenario.start({ nodes: 1 });
   const deadline = await put(cluster, "token", 40);

@@ -53,6 +53,7 @@ export {
 } from "./operations/auth.ts";
 export type { CompactOperation } from "./operations/compact.ts";
 export type { DeleteRangeOperation, DeleteRangeResult } from "./operations/delete-range.ts";
+export type { ExpireKeysOperation } from "./operations/expire-keys.ts";
 export type { LeaseCheckpointOperation } from "./operations/lease-checkpoint.ts";
 export type { LeaseRenewOperation } from "./operations/lease-renew.ts";
 export type { LeaseRevokeOperation } from "./operations/lease-revoke.ts";

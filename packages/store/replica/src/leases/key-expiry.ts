@@ -1,14 +1,15 @@
 import { type Millis, messageOf, RepeatedTask } from "@holdfast/base";
-import { deadlineOf, type Operation } from "@holdfast/protocol/commands";
+import { deadlineOf, type ExpireKeysOperation } from "@holdfast/protocol/commands";
+import type { TtlTime } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import { CHECKPOINT_MS } from "./lease-policy.ts";
-import { CLOCK_TOLERANCE_MS, type TtlClock } from "./ttl-clock.ts";
+import { CLOCK_TOLERANCE_MS, type TtlClock, UNCERTAINTY_MS_MAX } from "./ttl-clock.ts";
 
 export interface KeyExpiryDeps extends Pick<MemberContext, "clock" | "logger"> {
-  readonly core: Pick<CoreLoop, "isLeader">;
+  readonly core: Pick<CoreLoop, "isLeader" | "term">;
   readonly state: Pick<ActiveState, "machine">;
   readonly session: Pick<NodeSession, "propose">;
   readonly ttlClock: Pick<TtlClock, "ofLeader">;
@@ -34,6 +35,8 @@ export class KeyExpiry {
   #awaitedMs = Number.POSITIVE_INFINITY;
   /** The offset in the state when the task last ran. */
   #loggedOffsetMs: number | undefined;
+  /** The offset that this member has last logged. Outdated puts may have lowered it since. */
+  #ownOffsetMs = Number.NEGATIVE_INFINITY;
 
   constructor(deps: KeyExpiryDeps) {
     this.#deps = deps;
@@ -52,6 +55,20 @@ export class KeyExpiry {
   /** Call this when the leader has changed, or the wall clocks may have. */
   check(): void {
     if (this.#deps.core.isLeader) this.#task.wake();
+  }
+
+  /**
+   * Whether a put with this time must wait until the leader has logged a backward jump. A put
+   * cannot raise the offset, so after a crash its key would outlive its TTL by that jump.
+   */
+  mustLogFirst(time: TtlTime): boolean {
+    const { core, state } = this.#deps;
+    const { deadlines, alarms } = state.machine;
+    const loggedMs = Math.max(deadlines.clock?.offsetMs ?? 0, this.#ownOffsetMs);
+    if (!core.isLeader || time.offsetMs - loggedMs <= UNCERTAINTY_MS_MAX) return false;
+    this.check();
+    // An alarm that blocks the entry rejects the put too, and the client should see that reason.
+    return alarms.rejection({ kind: "expire-keys", ...time, term: core.term }) === undefined;
   }
 
   stop(): void {
@@ -95,11 +112,13 @@ export class KeyExpiry {
     return alarms.rejection(expiry) === undefined ? this.#propose(expiry) : RETRY_MS;
   }
 
-  async #propose(expiry: Operation): Promise<Millis> {
+  async #propose(expiry: ExpireKeysOperation): Promise<Millis> {
     const { clock, session, logger } = this.#deps;
     try {
       const result = await session.propose(expiry, { deadline: clock.now() + PROPOSAL_MS });
-      return result.kind === "expire-keys" ? 0 : RETRY_MS;
+      if (result.kind !== "expire-keys") return RETRY_MS;
+      this.#ownOffsetMs = expiry.offsetMs;
+      return 0;
     } catch (failure) {
       logger.debug({ why: messageOf(failure) }, "failed to expire keys; will retry");
       return RETRY_MS;

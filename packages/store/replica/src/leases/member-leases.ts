@@ -1,6 +1,6 @@
 import { type HoldfastError, type Millis, SIXTH_LEVEL } from "@holdfast/base";
 import { deadlineId, deadlineOf, isDeadlineId } from "@holdfast/protocol/commands";
-import { type Lease, resumeTtlClock, type TtlTime } from "@holdfast/state-machine";
+import { type Lease, resumeTtlClock } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { ClusterClock } from "../cluster-clock.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
@@ -14,7 +14,7 @@ import { LeaderRenewals, type LeaderRenewalsDeps } from "./leader-renewals.ts";
 import { LeaseKeeper } from "./lease-keeper.ts";
 import { wallRemainingMs } from "./lease-policy.ts";
 import { LeaseRenewals } from "./lease-renewals.ts";
-import { TtlClock, UNCERTAINTY_MS_MAX } from "./ttl-clock.ts";
+import { TtlClock } from "./ttl-clock.ts";
 import { TtlRequests } from "./ttl-requests.ts";
 
 export interface MemberLeasesDeps extends LeaderRenewalsDeps {
@@ -96,20 +96,9 @@ export class MemberLeases {
       return wallMs === undefined ? undefined : { writtenAtMs: Math.max(0, Math.ceil(wallMs)) };
     }
     const time = this.#supportsDeadlines ? this.ttlClock.latest() : undefined;
-    if (time === undefined || this.#mustLogFirst(time))
+    if (time === undefined || this.#expiry.mustLogFirst(time))
       throw new NoLeaderError("this node is waiting for the leader's clock, which a TTL needs");
     return { writtenAtMs: time.timeMs, clockOffsetMs: time.offsetMs };
-  }
-
-  /**
-   * A put cannot raise the logged offset. If the leader died before logging a backward jump, the
-   * key would outlive its TTL by that jump.
-   */
-  #mustLogFirst({ offsetMs }: TtlTime): boolean {
-    const loggedMs = this.#state.machine.deadlines.clock?.offsetMs ?? 0;
-    if (!this.#core.isLeader || offsetMs - loggedMs <= UNCERTAINTY_MS_MAX) return false;
-    this.#expiry.check();
-    return true;
   }
 
   /** An older build may still return while the entry that raises the version can be truncated. */
