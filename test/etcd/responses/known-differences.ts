@@ -267,6 +267,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "Clients need not know which members vote. Not compared.",
   },
   {
+    where: "A unary call that requires a leader, just after its node has lost the leader",
+    etcd: "rejected: no leader",
+    holdfast: "waits for up to 2.5 election timeouts, unless the node has lost the quorum too",
+    why: "An election may end, or another node may still reach the leader. Not compared.",
+  },
+  {
     where: "Lock or Campaign with a lease that already has a key in the queue",
     etcd: "the key stays as it is, so the first of two such calls removes it when it ends",
     holdfast: "the key is put again and belongs to the last call",

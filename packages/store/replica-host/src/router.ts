@@ -428,12 +428,13 @@ export class Router {
   }
 
   async #untilDecided(name: string, call: ClientCall): Promise<void> {
-    while (!call.isCancelled()) {
+    for (let retries = 0; !call.isCancelled() && !this.#isDraining; retries++) {
       const { requireLeader, timeoutMs } = call.context();
+      const pauseMs = backoffMs(retries, PAUSE_MS.first, PAUSE_MS.max);
       // The client gets the reason before its own deadline.
-      if (!requireLeader || timeoutMs <= PAUSE_MS.max || !this.awaitsLeader(name, call.scope))
+      if (!requireLeader || timeoutMs <= 2 * pauseMs || !this.awaitsLeader(name, call.scope))
         return;
-      await new Promise<void>((resume) => this.#host.clock.timer(PAUSE_MS.first, resume));
+      await new Promise<void>((resume) => this.#host.clock.timer(pauseMs, resume));
     }
   }
 
