@@ -1,7 +1,7 @@
 import type { Holdfast } from "@holdfast/client";
 import type { NodeProcess } from "@holdfast/testkit";
 import type { Page } from "playwright-core";
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, type TestContext, test } from "vitest";
 import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -36,6 +36,18 @@ async function logIn(page: Page, name: string, password = PASSWORD): Promise<Pag
   await page.getByLabel("Password").fill(password);
   await page.getByRole("button", { name: "Log in" }).click();
   return page;
+}
+
+/** Cuts a node off from the others until the test ends. */
+async function isolate({ client }: NodeProcess, context: TestContext): Promise<void> {
+  const send = (method: string, path: string, body: object, headers = {}) =>
+    fetch(`http://${client}${path}`, { method, body: JSON.stringify(body), headers });
+  const login = await send("POST", "/v3/auth/authenticate", { name: "root", password: PASSWORD });
+  const { token: authorization } = (await login.json()) as { readonly token: string };
+  const inject = async (faults: object): Promise<void> =>
+    expect((await send("PUT", "/faults", faults, { authorization })).status).toBe(200);
+  await inject({ links: { "*": { send: { blocked: true }, receive: { blocked: true } } } });
+  context.onTestFinished(() => inject({}));
 }
 
 beforeAll(async () => {
@@ -109,14 +121,7 @@ test("after a logout, the browser keeps no token, even in a tab that has left th
 test("an isolated node that does not know the user does not end the login", async (context) => {
   requireTool("chromium", context);
   const isolated = cluster().nodes.at(-1) as NodeProcess;
-  const send = (method: string, path: string, body: object, headers = {}) =>
-    fetch(`http://${isolated.client}${path}`, { method, body: JSON.stringify(body), headers });
-  const login = await send("POST", "/v3/auth/authenticate", { name: "root", password: PASSWORD });
-  const { token: authorization } = (await login.json()) as { readonly token: string };
-  const inject = async (faults: object): Promise<void> =>
-    expect((await send("PUT", "/faults", faults, { authorization })).status).toBe(200);
-  await inject({ links: { "*": { send: { blocked: true }, receive: { blocked: true } } } });
-  context.onTestFinished(() => inject({}));
+  await isolate(isolated, context);
   await administer(`user add newcomer:${PASSWORD}`);
   const page = await open(address(), "overview");
   await logIn(page, "newcomer");
@@ -127,6 +132,23 @@ test("an isolated node that does not know the user does not end the login", asyn
   await page.waitForResponse(report);
 
   expect(await page.getByRole("button", { name: "Log out newcomer" }).count()).toBe(1);
+});
+
+test("the majority ends a login that the isolated serving node still accepts", async (context) => {
+  requireTool("chromium", context);
+  const served = cluster().nodes.at(-1) as NodeProcess;
+  await administer(`user add mover:${PASSWORD}`);
+  const page = await logIn(await open(served.client, "overview"), "mover");
+  await page.getByRole("heading", { name: /^Healthy/ }).waitFor();
+  await page.goto(`http://${served.client}/version`);
+  await isolate(served, context);
+  await administer("user delete mover", "user add mover:changed");
+
+  await page.goBack();
+
+  await page.getByText("Your login has expired").waitFor();
+  await logIn(page, "mover", "changed");
+  await page.getByRole("heading", { name: /^Degraded/ }).waitFor();
 });
 
 test("a user can log in again after the node that served the page has died", async (context) => {

@@ -213,6 +213,23 @@ test("requests go to the node that served the page, unless it is down or cut off
   expect(gateway({ cutOff: ["n2"] }, "")).toBe("n1");
 });
 
+test("requests move to a node that rejects the login only if a majority does", () => {
+  const gateway = (rejecting: readonly string[], given: Parameters<typeof clusterOf>[0]) => {
+    const nodes = clusterOf(given).nodes.map((node) => ({
+      ...node,
+      url: node.name,
+      failure: rejecting.includes(node.name) ? new RequestFailure("", 401, true) : undefined,
+    }));
+    return gatewayOf({ nodes }, "n1");
+  };
+
+  expect.soft(gateway(["n3"], { down: ["n1", "n2", "n3"] })).toBe("n1");
+  expect.soft(gateway(["n2", "n3"], { down: ["n1", "n2", "n3"] })).toBe("n2");
+  expect.soft(gateway(["n2", "n3"], { down: ["n2", "n3"], cutOff: ["n1"] })).toBe("n2");
+  // The followers have not applied the new user yet.
+  expect.soft(gateway(["n2", "n3"], { down: ["n2", "n3"] })).toBe("n1");
+});
+
 test.each<[string, Partial<NodeReport>]>([
   ["limit-leases", { limits: [{ keyspace: "default", limit: "leases", share: 1 }] }],
   ["clock", { clockOffsetSeconds: 3_600 }],

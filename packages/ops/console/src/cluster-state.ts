@@ -17,7 +17,7 @@ import {
 import { duration } from "./format.ts";
 import { keyspacesSummary } from "./keyspace-state.ts";
 import type { LoadSample, NodeReport, ReportedKeyspace, ReportedMember } from "./node-report.ts";
-import { type RequestFailure, UNAUTHORIZED } from "./request-failure.ts";
+import type { RequestFailure } from "./request-failure.ts";
 import { LOADING, type Source } from "./source.ts";
 
 /** A node as this browser sees it. */
@@ -91,14 +91,17 @@ export function clusterSource(cluster: ClusterState): Source<ClusterState> {
 
 /**
  * Returns the URL of the node that should answer the requests of the pages. A node with a leader is
- * best, then the one that serves the console, then the current one. If no node accepts the
- * login, one that has rejected it can issue the next.
+ * best, then the one that serves the console, then the current one. But if a majority rejects the
+ * login, one of those nodes must end it and issue the next: the others may be isolated.
  */
 export function gatewayOf({ nodes }: ClusterState, current: string): string {
   const rank = ({ url, report }: SeenNode): number =>
     (report?.leaderId ? 4 : 0) + (url === "" ? 2 : 0) + (url === current ? 1 : 0);
   const [best] = nodes.filter(({ isUp }) => isUp).sort((a, b) => rank(b) - rank(a));
-  return (best ?? nodes.find(({ failure }) => failure?.status === UNAUTHORIZED))?.url ?? current;
+  const voters = nodes.filter(isVoter);
+  const rejecting = voters.filter(({ failure }) => failure?.needsLogin).map(({ url }) => url);
+  if (best?.report?.leaderId || rejecting.length <= voters.length / 2) return best?.url ?? current;
+  return rejecting.find((url) => url === current) ?? rejecting[0] ?? current;
 }
 
 /** The cluster state in one sentence, with one more for details. */

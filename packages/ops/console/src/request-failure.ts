@@ -1,4 +1,3 @@
-export const UNAUTHORIZED = 401;
 export const FORBIDDEN = 403;
 export const NOT_FOUND = 404;
 /** A timeout, an overload and a cancelled call: the same request may succeed the next time. */
@@ -8,10 +7,13 @@ const TEMPORARY: readonly number[] = [408, 429, 499];
 export class RequestFailure extends Error {
   /** The HTTP status; `undefined` if no complete response arrived. */
   readonly status: number | undefined;
+  /** Whether the node has rejected the token, or a request without one. */
+  readonly needsLogin: boolean;
 
-  constructor(message: string, status?: number) {
+  constructor(message: string, status?: number, needsLogin = false) {
     super(message);
     this.status = status;
+    this.needsLogin = needsLogin;
   }
 
   /** Whether the request certainly had no effect, and repeating it would not help. */

@@ -1,7 +1,7 @@
 import { isEtcdError, plainMessage } from "@holdfast/client/etcd-texts";
 import { type Signal, signal } from "@preact/signals";
 import { loginFor, requireLogin } from "./logins.ts";
-import { RequestFailure, UNAUTHORIZED } from "./request-failure.ts";
+import { RequestFailure } from "./request-failure.ts";
 
 /**
  * The node that answers the requests of the pages: the one that serves the console, as long as it
@@ -10,6 +10,7 @@ import { RequestFailure, UNAUTHORIZED } from "./request-failure.ts";
 export const gateway: Signal<string> = signal("");
 
 const REQUEST_MS = 10_000;
+const UNAUTHORIZED = 401;
 
 export interface RequestOptions {
   /** The URL of the node. Default: {@link gateway}. */
@@ -99,7 +100,7 @@ export async function send(
   const needsLogin = response.status === UNAUTHORIZED || isEtcdError(message, "no-user");
   // Another node may be isolated, and so not know the user or the key that has signed the token.
   if (needsLogin && node === gateway.value) requireLogin(keyspace, login);
-  throw new RequestFailure(plainMessage(message), response.status);
+  throw new RequestFailure(plainMessage(message), response.status, needsLogin);
 }
 
 /** Reads the message of the gateway, of a stream, or of another route. */
