@@ -167,6 +167,17 @@ test("a user can log in again after the node that served the page has died", asy
   await degraded.waitFor();
 });
 
+test("root keeps the column of sizes while no node responds", async (context) => {
+  requireTool("chromium", context);
+  const page = await logIn(await open(address(), "overview"), "root");
+  await page.locator(".quota").waitFor();
+
+  await page.context().setOffline(true);
+
+  await page.getByRole("heading", { name: "No node responds." }).waitFor();
+  expect(await page.locator("[data-label=Data]").count()).toBe(cluster().nodes.length);
+});
+
 test("a user sees no size of the store, and no value after losing the role", async (context) => {
   requireTool("chromium", context);
   await administer("user grant-role reader app");

@@ -4,6 +4,7 @@ import {
   type ClusterState,
   clusterSource,
   gatewayOf,
+  isRootIn,
   problemsOf,
   progressOf,
   roleOf,
@@ -103,6 +104,16 @@ const ALARM = coded({
   putsRejection: { code: "quota-exhausted", members: ["n1"] },
 });
 const about = (name: string) => expect.stringContaining(name);
+
+test("the latest report that says so decides whether the user is root, even if it is stale", () => {
+  const isRoot = (given: Parameters<typeof clusterOf>[0]) => isRootIn(clusterOf(given));
+  const [root, revoked] = [{ isRoot: true }, { isRoot: false, committed: 10 }];
+
+  // The other nodes run 0.5.0, which sends sizes to all users.
+  expect.soft(isRoot({ reports: { n2: { isRoot: false } } })).toBe(false);
+  expect.soft(isRoot({ reports: { n2: root }, down: ["n1", "n2", "n3"] })).toBe(true);
+  expect.soft(isRoot({ reports: { n1: root, n2: revoked }, down: ["n1"] })).toBe(false);
+});
 
 test("the wording of each summary", () => {
   const noLeader = { leaderId: 0 };

@@ -116,15 +116,19 @@ export interface Summary {
  * most committed entries.
  */
 export function bestReport({ nodes }: ClusterState): NodeReport | undefined {
+  return latestReport(nodes.filter(({ isUp }) => isUp));
+}
+
+function latestReport(nodes: readonly SeenNode[]): NodeReport | undefined {
   return nodes
-    .filter(({ isUp }) => isUp)
     .flatMap(({ report }) => report ?? [])
     .toSorted((a, b) => b.term - a.term || b.committed - a.committed)[0];
 }
 
-/** Whether the user has the role `root`, or authentication is off. Only then are sizes reported. */
-export function isRootIn(cluster: ClusterState): boolean {
-  return bestReport(cluster)?.stateBytes !== undefined;
+/** Whether the user has the role `root`, or authentication is off. Stale reports count too. */
+export function isRootIn({ nodes }: ClusterState): boolean {
+  const knowing = nodes.filter(({ report }) => report?.isRoot !== undefined);
+  return latestReport(knowing)?.isRoot === true;
 }
 
 /** Returns the named keyspaces, by name. */

@@ -41,7 +41,7 @@ export function Overview() {
         <ProblemCard key={`${finding.problem}${finding.cause}`} finding={finding} />
       ))}
       <SourceNote source={source} />
-      <QuotaUse state={state} />
+      {isRoot && <QuotaUse state={state} />}
       <Charts nodes={state.nodes} />
       <NodeTable state={state} hasSizes={isRoot} />
       {isRoot && <TopClients />}

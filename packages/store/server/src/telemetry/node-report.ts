@@ -21,7 +21,7 @@ export function nodeReport(
   const { node, certificates, space, faults } = services.edge;
   const status = replica.status();
   const coded = nodeProblems(services);
-  const hasSizes = rootProblem(replica.auth, user) === undefined;
+  const isRoot = rootProblem(replica.auth, user) === undefined;
   return {
     name: status.name,
     version: BUILD.version,
@@ -33,7 +33,8 @@ export function nodeReport(
     lastIndex: status.lastIndex,
     committed: status.committed,
     applied: status.applied,
-    ...(hasSizes && { stateBytes: status.stateBytes }),
+    isRoot,
+    ...(isRoot && { stateBytes: status.stateBytes }),
     quotaBytes: status.quotaBytes,
     diskFreeBytes: space?.status.freeBytes,
     isDiskFull: status.diskFullReason !== undefined,
@@ -60,7 +61,7 @@ export function nodeReport(
       jointHalf: jointHalf === "both" ? undefined : jointHalf,
       clientUrl: certificates.urlOf("client", clientEndpoints),
     })),
-    ...keyspacesReport(node.keyspaces, hasSizes),
+    ...keyspacesReport(node.keyspaces, isRoot),
     load: history.after(since),
   };
 }
