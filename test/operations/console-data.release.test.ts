@@ -344,6 +344,29 @@ test("a client of etcd waits for any older key below the name of its lock", asyn
   expect({ holder, waiting }).toEqual({ holder: "old data", waiting: "host-3" });
 });
 
+test("one request reads the values of all clients of a lock", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await using held = new AsyncDisposableStack();
+  for (const host of ["a", "b", "c", "d"]) {
+    const { id } = held.use(await store.lease({ ttlSeconds: 60 }));
+    await store.put(`busy/${id.toString(16)}`, host, { lease: id });
+  }
+  const page = await openData("data?kind=locks");
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(new URL(request.url()).pathname));
+  const nextRefresh = () => page.waitForRequest("**/v3/lease/leases");
+
+  await nextRefresh();
+  const start = requests.length;
+  await nextRefresh();
+
+  const reads = requests.slice(start).filter((path) => path.startsWith("/v3/kv/"));
+  expect(reads).toEqual(["/v3/kv/range", "/v3/kv/txn"]);
+  const row = page.getByRole("row", { name: /^busy / });
+  expect(await row.getByRole("link").allTextContents()).toEqual(["a", "b", "c", "d"]);
+});
+
 test("lists of locks, leases and their keys state their totals, and can show the rest", async (context) => {
   requireTool("chromium", context);
   await using store = await cluster().connect();

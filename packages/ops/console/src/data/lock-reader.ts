@@ -1,7 +1,8 @@
+import { call } from "../requests.ts";
 import { bytesOf, fromBase64, prefixRange, textOf } from "./bytes.ts";
 import { type GatewayPair, NO_LEASE } from "./key-state.ts";
 import { type Lease, readLease, readLeaseIds } from "./leases.ts";
-import { readRange } from "./read-range.ts";
+import { type Range, readRange } from "./read-range.ts";
 import type { ReadOptions } from "./use-chosen.ts";
 
 /** A client that holds a lock, or waits for it. */
@@ -83,10 +84,9 @@ async function readLock(name: string, options: ReadOptions): Promise<LockQueue |
   // The SDK ignores data and other locks below the name, whereas etcd's clients wait for them.
   const oldest = isOfSdk(first) ? first : (keys[0] ?? first);
   const queue = claims.filter((claim) => claim !== oldest);
-  const [holder, waiting] = await Promise.all([
-    readClaim(oldest, options),
-    Promise.all(queue.slice(0, WAITING_MAX).map((pair) => readClaim(pair, options))),
-  ]);
+  const shown = [oldest, ...queue.slice(0, WAITING_MAX)];
+  const [holder, ...waiting] = await readClaims(shown, options);
+  if (holder === undefined) return undefined;
   const holderLease =
     holder.lease === NO_LEASE ? undefined : await readLease(holder.lease, options);
   return { name, holder, holderLease, waiting, waitingCount: queue.length };
@@ -103,12 +103,23 @@ function isOfSdk({ lease = NO_LEASE }: GatewayPair): boolean {
   return BigInt(lease) >> 52n === 0x486n;
 }
 
-async function readClaim(
-  { key, lease = NO_LEASE }: GatewayPair,
+/** Uses one request, because all tabs of a browser share six connections to a node. */
+async function readClaims(
+  pairs: readonly GatewayPair[],
   options: ReadOptions,
-): Promise<Claim> {
-  const { kvs } = await readRange({ key }, options);
-  return { key, lease, value: textOf(fromBase64(kvs?.[0]?.value)) ?? "" };
+): Promise<readonly Claim[]> {
+  const { serializable } = options;
+  const { responses } = await call<{
+    readonly responses: readonly { readonly response_range: Range }[];
+  }>(
+    "/v3/kv/txn",
+    { success: pairs.map(({ key }) => ({ request_range: { key, serializable } })) },
+    options,
+  );
+  return pairs.map(({ key, lease = NO_LEASE }, at) => {
+    const value = responses[at]?.response_range.kvs?.[0]?.value;
+    return { key, lease, value: textOf(fromBase64(value)) ?? "" };
+  });
 }
 
 function lockNames({ ID, keys = [] }: Lease): readonly string[] {
