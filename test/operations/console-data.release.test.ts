@@ -367,6 +367,26 @@ test("one request reads the values of all clients of a lock", async (context) =>
   expect(await row.getByRole("link").allTextContents()).toEqual(["a", "b", "c", "d"]);
 });
 
+test("finds the locks of clients that write the lease id padded, in decimal or unsigned", async (context) => {
+  requireTool("chromium", context);
+  const [{ client }] = cluster().nodes as [NodeProcess];
+  const post = async (path: string, request: object): Promise<void> => {
+    const init = { method: "POST", body: JSON.stringify(request) };
+    expect((await fetch(`http://${client}/v3/${path}`, init)).status).toBe(200);
+  };
+  const leases = { "padded/00ff": "255", "decimal/256": "256", "unsigned/fffffffffffffffe": "-2" };
+  for (const [key, ID] of Object.entries({ ...leases, "101": "257", "plain/102": "258" })) {
+    await post("lease/grant", { ID, TTL: 60 });
+    context.onTestFinished(() => post("lease/revoke", { ID }));
+    await post("kv/put", { key: btoa(key), lease: ID });
+  }
+
+  const names = (await openData("data?kind=locks")).getByRole("rowheader");
+
+  await names.first().waitFor();
+  expect(await names.allTextContents()).toEqual(["decimal", "padded", "plain", "unsigned"]);
+});
+
 test("lists of locks, leases and their keys state their totals, and can show the rest", async (context) => {
   requireTool("chromium", context);
   await using store = await cluster().connect();

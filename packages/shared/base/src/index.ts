@@ -16,6 +16,7 @@ export {
   toHex,
   toText,
 } from "./bytes.ts";
+export { claimId, isClaimId, isClaimKey } from "./claim-ids.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
 export { accelerateCrc32c, crc32c } from "./crc32c.ts";
 export {

@@ -15,6 +15,7 @@ export {
   fromByteString,
   HoldfastError,
   hexId,
+  isClaimKey,
   isRevisionJump,
   keyspaceNameProblem,
   LEARNERS_MAX,

@@ -1,23 +1,11 @@
 import { isClaimId, type KeyValue } from "@holdfast/protocol/commands";
-import { type Random, toByteString } from "@holdfast/protocol/runtime";
+import { isClaimKey, type Random } from "@holdfast/protocol/runtime";
 
-const SLASH = 0x2f;
 /**
  * The 27 high bits of the ids from {@link localClaimId}. They begin with the mark of all claims.
  */
 const LOCAL_MARK = 0x486_f6c6n;
 const RANDOM_BITS = 36n;
-
-/**
- * Whether a key is `<name>/<its lease id>`. Other clients may write the id unsigned, padded or in
- * decimal.
- */
-export function isClaimKey(key: Uint8Array, lease: bigint): boolean {
-  if (lease === 0n) return false;
-  const ids = [lease.toString(16), BigInt.asUintN(64, lease).toString(16), lease.toString()];
-  const suffix = toByteString(key.subarray(key.lastIndexOf(SLASH) + 1));
-  return ids.includes(suffix.toLowerCase().replace(/^0+/, ""));
-}
 
 /**
  * False for the key of a lock or an election of this SDK. The mark in the lease id tells such a key

@@ -1,9 +1,8 @@
-import { fromByteString, toByteString } from "@holdfast/protocol/runtime";
+import { fromByteString, isClaimKey, toByteString } from "@holdfast/protocol/runtime";
 import type { RangeOptions } from "../call-options.ts";
 import type { Entry } from "../keys/entry.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../keys/key-selector.ts";
 import type { RangeResponse } from "../keys/operation-response.ts";
-import { isClaimKey } from "./claim-key.ts";
 
 /** Keys in one read of {@link ClaimQueue.list}. */
 const PAGE_KEYS = 1000;

@@ -1,5 +1,6 @@
+import { isClaimKey } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
-import { isClaimKey, isData } from "../claims/claim-key.ts";
+import { isData } from "../claims/claim-key.ts";
 import { checkFields, type Fields, FUNCTION, TEXT } from "../fields.ts";
 import { type Entry, readable } from "../keys/entry.ts";
 import { type KeySelector, toKeyRange, toPrefix } from "../keys/key-selector.ts";

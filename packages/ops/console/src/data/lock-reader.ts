@@ -1,3 +1,4 @@
+import { isClaimId, isClaimKey } from "@holdfast/base";
 import { call } from "../requests.ts";
 import { bytesOf, fromBase64, prefixRange, textOf } from "./bytes.ts";
 import { type GatewayPair, NO_LEASE } from "./key-state.ts";
@@ -73,16 +74,15 @@ export class LockReader {
 
 /** Returns `undefined` if the lock is free. */
 async function readLock(name: string, options: ReadOptions): Promise<LockQueue | undefined> {
-  const prefix = bytesOf(`${name}/`);
-  const request = { ...prefixRange(prefix), keys_only: true, limit: KEYS_SEARCHED };
+  const request = { ...prefixRange(bytesOf(`${name}/`)), keys_only: true, limit: KEYS_SEARCHED };
   const { kvs = [], count } = await readRange(request, options);
   if (Number(count) > kvs.length) return { name, waiting: [], waitingCount: 0 };
   const keys = kvs.toSorted((a, b) => Number(a.create_revision) - Number(b.create_revision));
-  const claims = keys.filter((pair) => isClaim(pair, prefix));
+  const claims = keys.filter(({ key, lease }) => lockOf(key, lease) === name);
   const [first] = claims;
   if (first === undefined) return undefined;
   // The SDK ignores data and other locks below the name, whereas etcd's clients wait for them.
-  const oldest = isOfSdk(first) ? first : (keys[0] ?? first);
+  const oldest = isClaimId(BigInt(first.lease ?? NO_LEASE)) ? first : (keys[0] ?? first);
   const queue = claims.filter((claim) => claim !== oldest);
   const shown = [oldest, ...queue.slice(0, WAITING_MAX)];
   const [holder, ...waiting] = await readClaims(shown, options);
@@ -92,15 +92,11 @@ async function readLock(name: string, options: ReadOptions): Promise<LockQueue |
   return { name, holder, holderLease, waiting, waitingCount: queue.length };
 }
 
-/** Whether only the id of its lease follows the prefix. Some clients pad it, or use decimal. */
-function isClaim({ key, lease = NO_LEASE }: GatewayPair, prefix: Uint8Array): boolean {
-  const id = atob(key).slice(prefix.length).toLowerCase().replace(/^0+/, "");
-  return id === lease || id === BigInt(lease).toString(16);
-}
-
-/** The SDK marks the leases of its claims in the high bits of their ids (decision 81). */
-function isOfSdk({ lease = NO_LEASE }: GatewayPair): boolean {
-  return BigInt(lease) >> 52n === 0x486n;
+/** Returns the name of the lock that a key claims, if any. The key is given as base64. */
+function lockOf(key: string, lease = NO_LEASE): string | undefined {
+  const bytes = fromBase64(key);
+  if (!isClaimKey(bytes, BigInt(lease))) return undefined;
+  return textOf(bytes)?.match(/^(.*)\//s)?.[1];
 }
 
 /** Uses one request, because all tabs of a browser share six connections to a node. */
@@ -123,9 +119,5 @@ async function readClaims(
 }
 
 function lockNames({ ID, keys = [] }: Lease): readonly string[] {
-  const ending = `/${BigInt(ID).toString(16)}`;
-  return keys
-    .map((key) => textOf(fromBase64(key)) ?? "")
-    .filter((key) => key.endsWith(ending))
-    .map((key) => key.slice(0, -ending.length));
+  return keys.flatMap((key) => lockOf(key, ID) ?? []);
 }

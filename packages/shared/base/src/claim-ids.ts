@@ -1,5 +1,7 @@
-import type { Random } from "@holdfast/base";
+import { toByteString } from "./bytes.ts";
+import type { Random } from "./random.ts";
 
+const SLASH = 0x2f;
 /** The 11 high bits of the lease ids of claims, the locks and leaderships of the SDK. */
 const CLAIM_MARK = 0x486n;
 const MARK_SHIFT = 52n;
@@ -15,4 +17,15 @@ export function claimId(random: Random): bigint {
 /** Whether a lease may use the reserve for claims (decision 81). */
 export function isClaimId(id: bigint): boolean {
   return id >> MARK_SHIFT === CLAIM_MARK;
+}
+
+/**
+ * Whether a key is `<name>/<its lease id>`. Other clients may write the id unsigned, padded or in
+ * decimal.
+ */
+export function isClaimKey(key: Uint8Array, lease: bigint): boolean {
+  if (lease === 0n) return false;
+  const ids = [lease.toString(16), BigInt.asUintN(64, lease).toString(16), lease.toString()];
+  const suffix = toByteString(key.subarray(key.lastIndexOf(SLASH) + 1));
+  return ids.includes(suffix.toLowerCase().replace(/^0+/, ""));
 }
