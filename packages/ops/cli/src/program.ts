@@ -1,5 +1,5 @@
 import { BUILD, buildName } from "@holdfast/base";
-import { Argument, Command, Option } from "commander";
+import { Argument, type Command, Option } from "commander";
 import { benchFailover, benchPut } from "./commands/cluster/bench.ts";
 import type { Shell } from "./commands/completion.ts";
 import { EXIT } from "./exit-codes.ts";
@@ -7,8 +7,7 @@ import { OUTPUT_FORMATS, useAccessOptions, withoutCredentials } from "./global-o
 import { addAuthCommands } from "./program/auth-commands.ts";
 import { addBackupCommands } from "./program/backup-commands.ts";
 import { addClusterCommands } from "./program/cluster-commands.ts";
-import type { Context } from "./program/context.ts";
-import { examples, GLOBAL_OPTIONS_HELP } from "./program/context.ts";
+import { type Context, GLOBAL_OPTIONS_HELP, HoldfastCommand } from "./program/context.ts";
 import { addCoordinationCommands } from "./program/coordination-commands.ts";
 import { addIncidentCommands } from "./program/incident-commands.ts";
 import { addKeyCommands } from "./program/key-commands.ts";
@@ -27,7 +26,7 @@ const NODE_COMMANDS: ReadonlySet<string> = new Set(["join", "serve", "up"]);
  * command.
  */
 export function makeProgram(terminal: Terminal, finish: (exitCode: number) => void): Command {
-  const program = new Command("holdfast")
+  const program = new HoldfastCommand("holdfast")
     .description("A distributed, replicated key-value store that speaks the etcd v3 API.")
     .usage("COMMAND [ARGUMENTS] [OPTIONS]")
     .version(`holdfast ${buildName(BUILD)}`, "-V, --version", "print the version and the commit")
@@ -95,13 +94,10 @@ function addCompletionCommand({ program, action }: Context): void {
     .command("completion")
     .description("print a shell completion script")
     .addArgument(new Argument("<shell>", "your shell").choices(["bash", "zsh", "fish"]))
-    .addHelpText(
-      "after",
-      examples(
-        ["source <(holdfast completion bash)", "in ~/.bashrc"],
-        ["source <(holdfast completion zsh)", "in ~/.zshrc, after compinit"],
-        ["holdfast completion fish | source", "in ~/.config/fish/config.fish"],
-      ),
+    .examples(
+      ["source <(holdfast completion bash)", "in ~/.bashrc"],
+      ["source <(holdfast completion zsh)", "in ~/.zshrc, after compinit"],
+      ["holdfast completion fish | source", "in ~/.config/fish/config.fish"],
     )
     .action(
       action(async (terminal, shell: Shell) => {
@@ -118,13 +114,10 @@ function addMeasuringCommands({ cluster, action }: Context): void {
     .command("failover")
     .description("kill the leader, and measure the time until the next successful write")
     .option("--rounds <n>", "number of leaders to kill", "20")
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast cluster bench failover --rounds 20",
-        "prints each round, then the median, p99 and lost writes",
-      ]),
-    )
+    .examples([
+      "holdfast cluster bench failover --rounds 20",
+      "prints each round, then the median, p99 and lost writes",
+    ])
     .action(action(benchFailover));
   bench
     .command("put")

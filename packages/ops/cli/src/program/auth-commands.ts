@@ -10,7 +10,7 @@ import {
   userPasswd,
 } from "../commands/auth.ts";
 import { printable } from "../output/printable.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands for users and roles, with etcdctl's names. */
 export function addAuthCommands(context: Context): void {
@@ -24,13 +24,10 @@ function addSwitches({ program, action }: Context): void {
     .command("auth")
     .description("enable or disable authentication")
 
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast auth enable",
-        "first run holdfast user add root; afterwards every request must be authenticated",
-      ]),
-    );
+    .examples([
+      "holdfast auth enable",
+      "first run holdfast user add root; afterwards every request must be authenticated",
+    ]);
   add(auth, "enable", "require authentication for all requests")
     .option("--add-root", "if auth is disabled, first add root with the given password")
     .action(action(authEnable));
@@ -49,12 +46,9 @@ function addUserCommands({ program, action }: Context): void {
     .command("user")
     .description("add, change, delete or list users")
 
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast user add alice", "prompts for the password, or reads the first line of a pipe"],
-        ["holdfast user grant-role alice orders", "grants the role permissions to alice"],
-      ),
+    .examples(
+      ["holdfast user add alice", "prompts for the password, or reads the first line of a pipe"],
+      ["holdfast user grant-role alice orders", "grants the role permissions to alice"],
     );
   const remove = authCommand(async (node, call, name) => {
     await node.deleteUser(name, call);
@@ -95,15 +89,12 @@ function addRoleCommands({ program, action }: Context): void {
     .command("role")
     .description("add, change, delete or list roles and their permissions")
 
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast role add orders", "a role without permissions"],
-        [
-          "holdfast role grant-permission orders readwrite orders/ --prefix",
-          "read, write or readwrite, for a key or a range",
-        ],
-      ),
+    .examples(
+      ["holdfast role add orders", "a role without permissions"],
+      [
+        "holdfast role grant-permission orders readwrite orders/ --prefix",
+        "read, write or readwrite, for a key or a range",
+      ],
     );
   const create = authCommand(async (node, call, name) => {
     await node.addRole(name, call);

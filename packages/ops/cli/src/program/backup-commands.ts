@@ -1,5 +1,5 @@
 import { backupDrill, backupStatus } from "../commands/backup.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, GLOBAL_OPTIONS_HELP } from "./context.ts";
 import { addRestoreCommands } from "./restore-commands.ts";
 
 export function addBackupCommands(context: Context): void {
@@ -12,36 +12,30 @@ export function addBackupCommands(context: Context): void {
     .command("status <target>")
     .description("show the restorable states, and the age of the latest one")
     .option("--cluster <id>", "only backups from the cluster with this ID or name")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast backup status file:///mnt/backups/holdfast",
-          "same as backup.target in the cluster file",
-        ],
-        [
-          "holdfast backup restore-cluster file:///mnt/backups/holdfast --config cluster.yaml",
-          "restores the newest state",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast backup status file:///mnt/backups/holdfast",
+        "same as backup.target in the cluster file",
+      ],
+      [
+        "holdfast backup restore-cluster file:///mnt/backups/holdfast --config cluster.yaml",
+        "restores the newest state",
+      ],
     )
     .action(action(backupStatus));
   backup
     .command("drill <target>")
     .description("restore it into a temporary directory, and compare it with the running cluster")
     .option("--cluster <id>", "source cluster ID or name (default: the running cluster)")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast backup drill file:///mnt/backups/holdfast",
-          "reads every byte; exit status 3 on corruption or a data mismatch",
-        ],
-        [
-          "TMPDIR=/large holdfast backup drill file:///mnt/backups/holdfast",
-          "requires disk space for the data",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast backup drill file:///mnt/backups/holdfast",
+        "reads every byte; exit status 3 on corruption or a data mismatch",
+      ],
+      [
+        "TMPDIR=/large holdfast backup drill file:///mnt/backups/holdfast",
+        "requires disk space for the data",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(backupDrill));

@@ -1,4 +1,3 @@
-import type { Command } from "commander";
 import { alarmDisarm, alarmList } from "../commands/cluster/alarm.ts";
 import type { cert } from "../commands/cluster/cert.ts";
 import { compact } from "../commands/cluster/compact.ts";
@@ -14,8 +13,8 @@ import { UsageError } from "../usage-error.ts";
 import {
   type Context,
   enableFaultsOption,
-  examples,
   GLOBAL_OPTIONS_HELP,
+  type HoldfastCommand,
   logLevelOption,
 } from "./context.ts";
 
@@ -38,15 +37,12 @@ function addStatus({ program, action }: Context): void {
   program
     .command("status")
     .description("show the cluster's fault tolerance and each node's status")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast status",
-          "the first line shows which nodes and zones the cluster can lose; exit status 4 if the cluster is not accepting writes",
-        ],
-        ["holdfast status -o json", "the status of each node, with etcd's field names"],
-      ),
+    .examples(
+      [
+        "holdfast status",
+        "the first line shows which nodes and zones the cluster can lose; exit status 4 if the cluster is not accepting writes",
+      ],
+      ["holdfast status -o json", "the status of each node, with etcd's field names"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(status));
@@ -56,15 +52,12 @@ function addTolerance({ cluster, action }: Context): void {
   cluster
     .command("tolerance")
     .description("show which nodes and zones can fail now, and which nodes are critical")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast cluster tolerance", "also warns about a suboptimal zone layout"],
-        [
-          "holdfast cluster tolerance -o json",
-          "for scripts; exit status 4 if the cluster is not accepting writes",
-        ],
-      ),
+    .examples(
+      ["holdfast cluster tolerance", "also warns about a suboptimal zone layout"],
+      [
+        "holdfast cluster tolerance -o json",
+        "for scripts; exit status 4 if the cluster is not accepting writes",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(tolerance));
@@ -76,13 +69,10 @@ function addTop({ cluster, action }: Context): void {
     .description("show each node's load, the busiest clients and hottest keys")
     .option("--once", "measure one interval, print it and exit; the default without a terminal")
     .option("--interval <seconds>", "sampling interval", "2")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast cluster top", "shows rates over the last 2 seconds until Ctrl-C"],
-        ["holdfast cluster top --once --interval 10", "averages over the next 10 seconds"],
-        ["holdfast cluster top -o json", "for scripts: one measurement"],
-      ),
+    .examples(
+      ["holdfast cluster top", "shows rates over the last 2 seconds until Ctrl-C"],
+      ["holdfast cluster top --once --interval 10", "averages over the next 10 seconds"],
+      ["holdfast cluster top -o json", "for scripts: one measurement"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(top));
@@ -92,15 +82,12 @@ function addHash({ cluster, action }: Context): void {
   cluster
     .command("hash")
     .description("compare the state hashes of all nodes")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast cluster hash",
-          "the first line shows whether the nodes have identical data; exit status 3 if not",
-        ],
-        ["holdfast cluster hash -o json", "the hash of each node, with etcd's field names"],
-      ),
+    .examples(
+      [
+        "holdfast cluster hash",
+        "the first line shows whether the nodes have identical data; exit status 3 if not",
+      ],
+      ["holdfast cluster hash -o json", "the hash of each node, with etcd's field names"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(hash));
@@ -111,15 +98,12 @@ function addCompact({ cluster, action }: Context): void {
     .command("compact <rev>")
     .description("compact the history before revision REV on all nodes; current values are kept")
     .option("--physical", "wait until one node has reclaimed the disk space")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast cluster compact 1000", "later reads of revisions before 1000 fail"],
-        [
-          "holdfast cluster compact 1000 --physical --timeout 1m",
-          "also wait until the disk space is reclaimed",
-        ],
-      ),
+    .examples(
+      ["holdfast cluster compact 1000", "later reads of revisions before 1000 fail"],
+      [
+        "holdfast cluster compact 1000 --physical --timeout 1m",
+        "also wait until the disk space is reclaimed",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(compact));
@@ -134,12 +118,9 @@ function addUp({ program, action }: Context): void {
     .option("--moved", MOVED)
     .addOption(logLevelOption())
     .addOption(enableFaultsOption())
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast up", "three nodes, from cluster-configs/three-nodes.yaml"],
-        ["holdfast up cluster-configs/five-nodes.yaml", "five nodes; tolerates two failures"],
-      ),
+    .examples(
+      ["holdfast up", "three nodes, from cluster-configs/three-nodes.yaml"],
+      ["holdfast up cluster-configs/five-nodes.yaml", "five nodes; tolerates two failures"],
     )
     .action(
       action(async (...given: Parameters<typeof up>) => {
@@ -188,18 +169,15 @@ function addServe({ program, terminal, action }: Context): void {
     )
     .addOption(enableFaultsOption())
     .addOption(logLevelOption())
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast serve --config cluster.yaml --node n1",
-          "logs to standard output; SIGTERM transfers leadership, then drains in-flight requests",
-        ],
-        [
-          "HOLDFAST_DATA=/var/lib/holdfast holdfast serve --config cluster.yaml --node n1",
-          "environment variables override the file",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast serve --config cluster.yaml --node n1",
+        "logs to standard output; SIGTERM transfers leadership, then drains in-flight requests",
+      ],
+      [
+        "HOLDFAST_DATA=/var/lib/holdfast holdfast serve --config cluster.yaml --node n1",
+        "environment variables override the file",
+      ],
     )
     .action(
       action(async (...given: Parameters<typeof serve>) => {
@@ -234,13 +212,10 @@ function addJoin({ member, action }: Context): void {
     .option("--learner", "join as a standby, which does not vote until it replaces a failed voter")
     .option("--read-replica", "join as a read replica, which never votes")
     .addOption(logLevelOption())
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast member join 10.0.0.1:2379 --name n4 --client 10.0.0.4:2379 --peer 10.0.0.4:2380",
-        "after a reboot, the same command restarts the node",
-      ]),
-    )
+    .examples([
+      "holdfast member join 10.0.0.1:2379 --name n4 --client 10.0.0.4:2379 --peer 10.0.0.4:2380",
+      "after a reboot, the same command restarts the node",
+    ])
     .action(
       action(async (...given: Parameters<typeof join>) => {
         const commands = await import("../commands/member/join.ts");
@@ -255,13 +230,10 @@ function addCert({ cluster, action }: Context): void {
     .description("create the missing certificates that a cluster file references")
     .option("--client <names...>", "also create certificates for these clients")
     .option("--days <n>", "validity period of the new certificates", "365")
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast cluster cert cluster-configs/secure-three-nodes.yaml --client alice",
-        "writes alice.crt and alice.key next to the CA; never copy a CA key (ca.key, peer-ca.key) to a node",
-      ]),
-    )
+    .examples([
+      "holdfast cluster cert cluster-configs/secure-three-nodes.yaml --client alice",
+      "writes alice.crt and alice.key next to the CA; never copy a CA key (ca.key, peer-ca.key) to a node",
+    ])
     .action(
       action(async (...given: Parameters<typeof cert>) => {
         const commands = await import("../commands/cluster/cert.ts");
@@ -278,28 +250,22 @@ function addAlarm(context: Context): void {
   addAlarmDisarm(context, alarm);
 }
 
-function addAlarmList({ action }: Context, alarm: Command): void {
+function addAlarmList({ action }: Context, alarm: HoldfastCommand): void {
   alarm
     .command("list")
     .description(
       "list the alarms: NOSPACE (quota or disk is full), CORRUPT (member data has diverged)",
     )
-    .addHelpText(
-      "after",
-      examples(["holdfast cluster alarm list -o json", "with etcd's field names"]),
-    )
+    .examples(["holdfast cluster alarm list -o json", "with etcd's field names"])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(alarmList));
 }
 
-function addAlarmDisarm({ action }: Context, alarm: Command): void {
+function addAlarmDisarm({ action }: Context, alarm: HoldfastCommand): void {
   alarm
     .command("disarm")
     .description("disarm all alarms; a disk-full alarm clears itself once space is free")
-    .addHelpText(
-      "after",
-      examples(["holdfast cluster alarm disarm", "after a diverged member has been rebuilt"]),
-    )
+    .examples(["holdfast cluster alarm disarm", "after a diverged member has been rebuilt"])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(alarmDisarm));
 }

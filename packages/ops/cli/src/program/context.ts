@@ -1,13 +1,26 @@
 import { LOG_LEVELS } from "@holdfast/config/log-levels";
-import { type Command, Option } from "commander";
+import { Command, Option } from "commander";
 import type { Terminal } from "../terminal.ts";
+
+type Example = readonly [command: string, meaning: string];
+
+/** A command whose help can end with examples. Its subcommands have this class too. */
+export class HoldfastCommand extends Command {
+  override createCommand(name?: string): HoldfastCommand {
+    return new HoldfastCommand(name);
+  }
+
+  examples(...given: readonly Example[]): this {
+    return this.addHelpText("after", examples(...given));
+  }
+}
 
 /** The parameters of the functions that add commands. */
 export interface Context {
-  readonly program: Command;
+  readonly program: HoldfastCommand;
   /** The parents of `holdfast cluster …` and `holdfast member …`. */
-  readonly cluster: Command;
-  readonly member: Command;
+  readonly cluster: HoldfastCommand;
+  readonly member: HoldfastCommand;
   readonly terminal: Terminal;
   /**
    * Makes a commander action of `run`, which gets the arguments and all options, and resolves with
@@ -41,9 +54,7 @@ export const GLOBAL_OPTIONS_HELP =
   "\nThe options --endpoints, --user, --password, --cacert, --cert, --key, -o and --timeout are also accepted; see holdfast --help.\n";
 
 /** Formats the examples in the help of a command. */
-export function examples(
-  ...given: readonly (readonly [command: string, meaning: string])[]
-): string {
+export function examples(...given: readonly Example[]): string {
   return [
     "",
     "Examples:",

@@ -1,7 +1,7 @@
 import { elect } from "../commands/elect.ts";
 import { leaseGrant, leaseKeepAlive, leaseList, leaseRevoke, leaseTtl } from "../commands/lease.ts";
 import { lock } from "../commands/lock.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 export function addCoordinationCommands(context: Context): void {
   addLease(context);
@@ -16,10 +16,7 @@ function addLease({ program, action }: Context): void {
   lease
     .command("grant <seconds>")
     .description("grant a lease that expires after SECONDS unless it is kept alive")
-    .addHelpText(
-      "after",
-      examples(["holdfast lease grant 60", "prints the lease ID, for put --lease ID"]),
-    )
+    .examples(["holdfast lease grant 60", "prints the lease ID, for put --lease ID"])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(leaseGrant));
   lease
@@ -54,15 +51,12 @@ function addLock({ program, action }: Context): void {
       "--ttl <seconds>",
       "lease TTL: the lock is released this long after a crash (default: 10)",
     )
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast lock deploy -- ./deploy.sh",
-          "exits with the status of the command, which receives a fencing token in HOLDFAST_LOCK_TOKEN",
-        ],
-        ["holdfast lock deploy", "prints the key that exists while the lock is held"],
-      ),
+    .examples(
+      [
+        "holdfast lock deploy -- ./deploy.sh",
+        "exits with the status of the command, which receives a fencing token in HOLDFAST_LOCK_TOKEN",
+      ],
+      ["holdfast lock deploy", "prints the key that exists while the lock is held"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(lock));
@@ -77,15 +71,12 @@ function addElect({ program, action }: Context): void {
       "--ttl <seconds>",
       "lease TTL: leadership expires this long after a crash (default: 10)",
     )
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast elect primary host-7", "prints KEY<tab>VALUE when it becomes the leader"],
-        [
-          "holdfast elect primary --listen",
-          "prints KEY<tab>VALUE of the leader, or that there is none",
-        ],
-      ),
+    .examples(
+      ["holdfast elect primary host-7", "prints KEY<tab>VALUE when it becomes the leader"],
+      [
+        "holdfast elect primary --listen",
+        "prints KEY<tab>VALUE of the leader, or that there is none",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(elect));

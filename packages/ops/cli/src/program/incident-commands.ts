@@ -1,7 +1,7 @@
 import { events } from "../commands/cluster/events.ts";
 import { recover } from "../commands/cluster/recover.ts";
 import { doctor } from "../commands/doctor.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that explain and end incidents. */
 export function addIncidentCommands(context: Context): void {
@@ -17,15 +17,12 @@ function addRecover({ cluster, action }: Context): void {
     .option("--lost <names>", "comma-separated list of permanently lost nodes (default: none)")
     .option("--dry-run", "only print the plan")
     .option("--yes", "execute the plan without prompting")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast cluster recover --lost n1,n2",
-          "prints the plan, and prompts before making changes",
-        ],
-        ["holdfast cluster recover --lost n1,n2 --yes", "safe to rerun after an interruption"],
-      ),
+    .examples(
+      [
+        "holdfast cluster recover --lost n1,n2",
+        "prints the plan, and prompts before making changes",
+      ],
+      ["holdfast cluster recover --lost n1,n2 --yes", "safe to rerun after an interruption"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(recover));
@@ -37,12 +34,9 @@ function addDoctor({ program, action }: Context): void {
     .description("diagnose node problems, with causes and remedies; takes a few seconds")
     .option("--json", "print the findings as JSON, as -o json does")
     .option("--strict", "also exit with status 5 on warnings")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast doctor", "exit status 5 if it finds an error; warnings alone exit with 0"],
-        ["holdfast doctor --json", "each finding has a stable code, for scripts"],
-      ),
+    .examples(
+      ["holdfast doctor", "exit status 5 if it finds an error; warnings alone exit with 0"],
+      ["holdfast doctor --json", "each finding has a stable code, for scripts"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(doctor));
@@ -56,18 +50,15 @@ function addEvents({ cluster, action }: Context): void {
     .option("--node <name>", "only events recorded by this node")
     .option("--follow", "follow new events until Ctrl-C")
     .option("--json", "print each event as a line of JSON, as -o json does")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast cluster events --since 2h",
-          "any node shows the events of all nodes, including dead ones",
-        ],
-        [
-          "holdfast cluster events --node n2 --follow",
-          "prints n2's past events, then follows new ones",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast cluster events --since 2h",
+        "any node shows the events of all nodes, including dead ones",
+      ],
+      [
+        "holdfast cluster events --node n2 --follow",
+        "prints n2's past events, then follows new ones",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(events));

@@ -37,20 +37,14 @@ function addGet({ program, action }: Context): void {
     .option("--keys-only", "omit the values")
     .option("--count-only", "print only the key count")
     .option("--serializable", "read possibly stale data from one node; works without a leader")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast get greeting",
-          "prints only the value and a newline; exit status 2 if the key does not exist",
-        ],
-        [
-          "holdfast get user/ --prefix --limit 10",
-          "a table on a terminal, KEY<tab>VALUE in a pipe",
-        ],
-        ["holdfast get logo --raw > logo.png", "saves a value to a file"],
-        ["holdfast get greeting -o json", "with the revisions, and etcd's field names"],
-      ),
+    .examples(
+      [
+        "holdfast get greeting",
+        "prints only the value and a newline; exit status 2 if the key does not exist",
+      ],
+      ["holdfast get user/ --prefix --limit 10", "a table on a terminal, KEY<tab>VALUE in a pipe"],
+      ["holdfast get logo --raw > logo.png", "saves a value to a file"],
+      ["holdfast get greeting -o json", "with the revisions, and etcd's field names"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(get));
@@ -71,15 +65,12 @@ function addPut({ program, action }: Context): void {
     )
     .option("--if-value <value>", "only if the key has this value")
     .option("--if-revision <n>", "only if the key was last modified at this revision; 0: absent")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast put greeting hello", "prints OK once the write is durable on a quorum"],
-        ["holdfast put session abc --ttl 60", "the key expires after a minute"],
-        ["holdfast put logo < logo.png", "reads the value from a file, byte for byte"],
-        ["holdfast put color blue --if-value red", "compare-and-set; exit status 3 on a conflict"],
-        ["holdfast put offset -- -5", "a value that starts with a dash"],
-      ),
+    .examples(
+      ["holdfast put greeting hello", "prints OK once the write is durable on a quorum"],
+      ["holdfast put session abc --ttl 60", "the key expires after a minute"],
+      ["holdfast put logo < logo.png", "reads the value from a file, byte for byte"],
+      ["holdfast put color blue --if-value red", "compare-and-set; exit status 3 on a conflict"],
+      ["holdfast put offset -- -5", "a value that starts with a dash"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(put));
@@ -95,17 +86,14 @@ function addDel({ program, action }: Context): void {
     .option("--prev-kv", "print the deleted keys and values")
     .option("--no-atomic", "delete any number of keys in batches; readers may see a partial result")
     .option("--yes", "confirm a deletion that starts at the first key")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast del greeting", "one key"],
-        ["holdfast del user/ --prefix --prev-kv", "all keys with this prefix; prints each"],
-        [
-          "holdfast del log/ --prefix --no-atomic",
-          "for ranges that exceed the per-revision deletion limit",
-        ],
-        ['holdfast del "" --prefix --yes', "everything"],
-      ),
+    .examples(
+      ["holdfast del greeting", "one key"],
+      ["holdfast del user/ --prefix --prev-kv", "all keys with this prefix; prints each"],
+      [
+        "holdfast del log/ --prefix --no-atomic",
+        "for ranges that exceed the per-revision deletion limit",
+      ],
+      ['holdfast del "" --prefix --yes', "everything"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(del));
@@ -140,22 +128,19 @@ function addWatch({ program, action }: Context): void {
     .option("--rev <n>", "start at this revision (default: the next one)")
     .option("--prev-kv", "also print previous values")
     .option("--count <n>", "exit after this many changes")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast watch user/ --prefix",
-          "prints a line REVISION<tab>PUT<tab>KEY<tab>VALUE for each change",
-        ],
-        [
-          "holdfast watch greeting --rev 1",
-          "replays changes from that revision; fails if it was compacted",
-        ],
-        [
-          "holdfast watch job --count 1 -o json",
-          "waits for one change and prints it with etcd's field names",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast watch user/ --prefix",
+        "prints a line REVISION<tab>PUT<tab>KEY<tab>VALUE for each change",
+      ],
+      [
+        "holdfast watch greeting --rev 1",
+        "replays changes from that revision; fails if it was compacted",
+      ],
+      [
+        "holdfast watch job --count 1 -o json",
+        "waits for one change and prints it with etcd's field names",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(watch));
@@ -170,19 +155,16 @@ function addKv({ program, action }: Context): void {
     .addOption(confirmPrefixOption())
     .option("--rev <n>", "an earlier revision that is not compacted yet (default: the latest)")
     .option("--skip-leased", "omit keys with a lease or TTL (default: export when they expire)")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast kv export config.jsonl --prefix config/",
-          'one line per key: {"key":"config/a","value":"1"}',
-        ],
-        ["holdfast kv export - | gzip > keys.jsonl.gz", "all keys, but no history, users or roles"],
-        [
-          "holdfast kv export cart.jsonl --prefix cart/ --rev 41",
-          "to undo a deletion at revision 42, then run holdfast kv import cart.jsonl --if-absent",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast kv export config.jsonl --prefix config/",
+        'one line per key: {"key":"config/a","value":"1"}',
+      ],
+      ["holdfast kv export - | gzip > keys.jsonl.gz", "all keys, but no history, users or roles"],
+      [
+        "holdfast kv export cart.jsonl --prefix cart/ --rev 41",
+        "to undo a deletion at revision 42, then run holdfast kv import cart.jsonl --if-absent",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(
@@ -198,18 +180,15 @@ function addKv({ program, action }: Context): void {
     .addOption(confirmPrefixOption())
     .option("--skip-leased", "omit leased keys whose TTL the file lacks (default: reject the file)")
     .option("--dry-run", "only validate the file")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast kv import config.jsonl",
-          "overwrites the listed keys and deletes none; skips expired keys",
-        ],
-        [
-          "consul kv export | holdfast kv import - --into consul/",
-          "also reads etcdctl get -w json and holdfast get -o json",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast kv import config.jsonl",
+        "overwrites the listed keys and deletes none; skips expired keys",
+      ],
+      [
+        "consul kv export | holdfast kv import - --into consul/",
+        "also reads etcdctl get -w json and holdfast get -o json",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(

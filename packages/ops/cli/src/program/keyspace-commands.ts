@@ -10,7 +10,7 @@ import {
 import { urlOf } from "../global-options.ts";
 import type { Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /**
  * The commands that act on one keyspace, with their subcommands. All others reject `--keyspace`.
@@ -62,7 +62,7 @@ export function addKeyspaceCommands({ program, action }: Context): void {
     keyspace
       .command(usage)
       .description(description)
-      .addHelpText("after", examples(example))
+      .examples(example)
       .addHelpText("after", GLOBAL_OPTIONS_HELP);
   const create = add("create <name>", "create a keyspace, and wait until it has a leader", [
     "holdfast keyspace create shop --quota 1GiB",

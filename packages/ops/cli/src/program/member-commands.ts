@@ -11,7 +11,7 @@ import {
 } from "../commands/member/member.ts";
 import { memberApply } from "../commands/member/member-apply.ts";
 import { moveLeader } from "../commands/member/move-leader.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that show and change the membership, and move the leader. */
 export function addMemberCommands(context: Context): void {
@@ -32,12 +32,9 @@ function addList({ member, action }: Context): void {
     .command("list")
     .description("list the members with their addresses and roles")
     .option("--serializable", "read a possibly stale list from one node; works without a leader")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast member list", "ids, names, addresses and roles"],
-        ["holdfast member list -o json", "with etcd's field names, and ids in decimal"],
-      ),
+    .examples(
+      ["holdfast member list", "ids, names, addresses and roles"],
+      ["holdfast member list -o json", "with etcd's field names, and ids in decimal"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberList));
@@ -50,12 +47,9 @@ function addApply({ member, action }: Context): void {
     .option("--dry-run", "print the plan without making changes")
     .option("--only-remove", "add no nodes, and change nothing unless a node must be removed")
     .option("--yes", "remove nodes without prompting")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast member apply cluster.yaml --dry-run", "shows the steps"],
-        ["holdfast member apply cluster.yaml", "runs them; safe to rerun after an interruption"],
-      ),
+    .examples(
+      ["holdfast member apply cluster.yaml --dry-run", "shows the steps"],
+      ["holdfast member apply cluster.yaml", "runs them; safe to rerun after an interruption"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberApply));
@@ -71,12 +65,9 @@ function addAdd({ member, action }: Context): void {
       "advertised client address, host:port (default: reported by the node when it joins)",
     )
     .option("--learner", "add it as a learner, which does not vote until it is promoted")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast member add n4 --peer 10.0.0.4:2380", "then start the node as printed"],
-        ["holdfast member add n4 --peer 10.0.0.4:2380 --learner", "adds a non-voting replica"],
-      ),
+    .examples(
+      ["holdfast member add n4 --peer 10.0.0.4:2380", "then start the node as printed"],
+      ["holdfast member add n4 --peer 10.0.0.4:2380 --learner", "adds a non-voting replica"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberAdd));
@@ -86,12 +77,9 @@ function addRemove({ member, action }: Context): void {
   member
     .command("remove <member>")
     .description("remove a member by name or ID; it may be the leader")
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast member remove n2", "rejected if too few of the other members are running"],
-        ["holdfast member remove 45991c6856826", "by its id, if two members have the same name"],
-      ),
+    .examples(
+      ["holdfast member remove n2", "rejected if too few of the other members are running"],
+      ["holdfast member remove 45991c6856826", "by its id, if two members have the same name"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberRemove));
@@ -101,10 +89,7 @@ function addPromote({ member, action }: Context): void {
   member
     .command("promote <member>")
     .description("promote a learner to voter, by name or ID")
-    .addHelpText(
-      "after",
-      examples(["holdfast member promote n4", "rejected until the learner has caught up"]),
-    )
+    .examples(["holdfast member promote n4", "rejected until the learner has caught up"])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberPromote));
 }
@@ -115,13 +100,10 @@ function addUpdate({ member, action }: Context): void {
     .description("update a member's addresses, by name or ID")
     .option("--peer <address>", "advertised peer address, host:port")
     .option("--client <address>", "advertised client address, host:port")
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast member update n2 --peer 10.0.0.7:2380",
-        "then restart the node with this address in its cluster file",
-      ]),
-    )
+    .examples([
+      "holdfast member update n2 --peer 10.0.0.7:2380",
+      "then restart the node with this address in its cluster file",
+    ])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberUpdate));
 }
@@ -132,12 +114,9 @@ function addMoveLeader({ member, action }: Context): void {
     .description(
       "transfer leadership to a member, by name or ID (default: the most up-to-date one)",
     )
-    .addHelpText(
-      "after",
-      examples(
-        ["holdfast member move-leader", "before you shut down the leader's machine"],
-        ["holdfast member move-leader n3", "to this member; succeeds if it is already the leader"],
-      ),
+    .examples(
+      ["holdfast member move-leader", "before you shut down the leader's machine"],
+      ["holdfast member move-leader n3", "to this member; succeeds if it is already the leader"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(moveLeader));
@@ -157,13 +136,10 @@ function addDrain({ member, action }: Context): void {
         "keepReplicas",
       ]),
     )
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast member drain n2",
-        "ends with: n2 is safe to stop; exit status 3 if writes would stop without it",
-      ]),
-    )
+    .examples([
+      "holdfast member drain n2",
+      "ends with: n2 is safe to stop; exit status 3 if writes would stop without it",
+    ])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(drain));
 }
@@ -174,13 +150,10 @@ function addRollingRestart({ cluster, action }: Context): void {
     .description("restart all nodes one at a time, without failing requests")
     .option("--force", "restart critical nodes too, and those with invalid certificate files")
     .option("--checked", "for an upgrade: holdfast serve --check has passed on every machine")
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast cluster rolling-restart",
-        "after an upgrade; requires a supervisor that restarts each node, such as systemd or holdfast up",
-      ]),
-    )
+    .examples([
+      "holdfast cluster rolling-restart",
+      "after an upgrade; requires a supervisor that restarts each node, such as systemd or holdfast up",
+    ])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(rollingRestart));
 }
@@ -192,28 +165,22 @@ function addHeal({ cluster, action }: Context): void {
   heal
     .command("explain")
     .description("explain the leader's voter replacement and replica placement decisions")
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast cluster heal explain",
-        "for example: n3 is not replaced: disconnected for 42 s of 60 s",
-      ]),
-    )
+    .examples([
+      "holdfast cluster heal explain",
+      "for example: n3 is not replaced: disconnected for 42 s of 60 s",
+    ])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(healExplain));
   heal
     .command("pause")
     .description("pause voter replacement, for example during maintenance")
-    .addHelpText(
-      "after",
-      examples(["holdfast cluster heal pause", "persists across leader changes"]),
-    )
+    .examples(["holdfast cluster heal pause", "persists across leader changes"])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(healPause));
   heal
     .command("resume")
     .description("resume replacing failed voters")
-    .addHelpText("after", examples(["holdfast cluster heal resume", "after the maintenance"]))
+    .examples(["holdfast cluster heal resume", "after the maintenance"])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(healResume));
 }

@@ -1,5 +1,5 @@
 import { chaosList, chaosRun, resilience } from "../commands/chaos.ts";
-import { type Context, examples } from "./context.ts";
+import type { Context } from "./context.ts";
 
 /** Adds `resilience` and `chaos`. */
 export function addResilienceCommands(context: Context): void {
@@ -9,15 +9,12 @@ export function addResilienceCommands(context: Context): void {
     .description("inject faults into a local cluster, and verify that it keeps working")
     .option("--only <practice>", "run one practice, such as failover")
     .option("--page <file>", "write the charts to this file", "holdfast-resilience.html")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast resilience",
-          "runs all practices in about eight minutes; exits with 1 if one fails",
-        ],
-        ["holdfast resilience --only failover", "kills leaders, and measures the write outage"],
-      ),
+    .examples(
+      [
+        "holdfast resilience",
+        "runs all practices in about eight minutes; exits with 1 if one fails",
+      ],
+      ["holdfast resilience --only failover", "kills leaders, and measures the write outage"],
     )
     .action(action(resilience));
   addChaosCommands(context);
@@ -35,18 +32,15 @@ function addChaosCommands({ program, action }: Context): void {
     .option("--dry-run", "print the steps without running them")
     .option("--max-nodes <n>", "with --endpoints: maximum number of simultaneously faulty nodes")
     .option("--page <file>", "write the chart to this file", "holdfast-chaos.html")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast chaos run leader-killed",
-          "exits with 1 if a check fails or a measured time exceeds its limit",
-        ],
-        [
-          "holdfast chaos run slow.yaml --endpoints 10.0.0.1:2379",
-          "runs on that cluster, whose nodes must have been started with --enable-faults",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast chaos run leader-killed",
+        "exits with 1 if a check fails or a measured time exceeds its limit",
+      ],
+      [
+        "holdfast chaos run slow.yaml --endpoints 10.0.0.1:2379",
+        "runs on that cluster, whose nodes must have been started with --enable-faults",
+      ],
     )
     .action(action(chaosRun));
 }

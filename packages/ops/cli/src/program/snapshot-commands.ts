@@ -1,12 +1,11 @@
-import type { Command } from "commander";
 import { importFrom } from "../commands/cluster/import.ts";
 import { snapshotExport, snapshotSave, snapshotStatus } from "../commands/snapshot.ts";
 import {
   allowAnonymousOption,
   type Context,
   confirmPrefixOption,
-  examples,
   GLOBAL_OPTIONS_HELP,
+  type HoldfastCommand,
 } from "./context.ts";
 
 const OUTPUT_ONLY = "\nThe option -o is also accepted; see holdfast --help.\n";
@@ -22,53 +21,44 @@ export function addSnapshotCommands(context: Context): void {
   addImport(context);
 }
 
-function addSave(snapshot: Command, { action }: Context): void {
+function addSave(snapshot: HoldfastCommand, { action }: Context): void {
   snapshot
     .command("save <file>")
     .description("save all keyspaces with their settings, and verify the file")
     .option("--serializable", "save possibly stale data from one node; works without a quorum")
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast snapshot save backup.db",
-          "has every acknowledged write; the cluster keeps serving",
-        ],
-        [
-          "holdfast snapshot save last.db --serializable --endpoints 10.0.0.2:2379",
-          "rescues the data of a lone replica",
-        ],
-        ["holdfast snapshot save shop.db --keyspace shop", "only this keyspace"],
-      ),
+    .examples(
+      [
+        "holdfast snapshot save backup.db",
+        "has every acknowledged write; the cluster keeps serving",
+      ],
+      [
+        "holdfast snapshot save last.db --serializable --endpoints 10.0.0.2:2379",
+        "rescues the data of a lone replica",
+      ],
+      ["holdfast snapshot save shop.db --keyspace shop", "only this keyspace"],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(snapshotSave));
 }
 
-function addStatus(snapshot: Command, { action }: Context): void {
+function addStatus(snapshot: HoldfastCommand, { action }: Context): void {
   snapshot
     .command("status <file>")
     .description("verify a snapshot file and show a summary")
-    .addHelpText(
-      "after",
-      examples(["holdfast snapshot status backup.db -o json", "exit status 3 if it is corrupted"]),
-    )
+    .examples(["holdfast snapshot status backup.db -o json", "exit status 3 if it is corrupted"])
     .addHelpText("after", OUTPUT_ONLY)
     .action(action(snapshotStatus));
 }
 
-function addExport(snapshot: Command, { action }: Context): void {
+function addExport(snapshot: HoldfastCommand, { action }: Context): void {
   snapshot
     .command("export <file> <etcd-file>")
     .description("convert a snapshot file to etcd's format, without users and roles")
     .addOption(allowAnonymousOption())
-    .addHelpText(
-      "after",
-      examples([
-        "holdfast snapshot export backup.db etcd.db",
-        "then restore it with etcd's own tool: etcdutl snapshot restore etcd.db",
-      ]),
-    )
+    .examples([
+      "holdfast snapshot export backup.db etcd.db",
+      "then restore it with etcd's own tool: etcdutl snapshot restore etcd.db",
+    ])
     .addHelpText(
       "after",
       "\nThe options --keyspace and -o are also accepted; see holdfast --help.\n",
@@ -92,18 +82,15 @@ function addImport({ cluster, action }: Context): void {
     .option("--source-cert <file>", "client certificate for etcd")
     .option("--source-key <file>", "client certificate key for etcd")
     .addOption(allowAnonymousOption())
-    .addHelpText(
-      "after",
-      examples(
-        [
-          "holdfast cluster import etcd://10.0.0.1:2379,10.0.0.2:2379",
-          "copies all keys as of one revision; this cluster must be empty",
-        ],
-        [
-          "holdfast cluster import etcd://10.0.0.1:2379 --prefix shop/ --follow",
-          "to migrate with minimal downtime: stop the clients, press Ctrl-C, and point the clients at this cluster",
-        ],
-      ),
+    .examples(
+      [
+        "holdfast cluster import etcd://10.0.0.1:2379,10.0.0.2:2379",
+        "copies all keys as of one revision; this cluster must be empty",
+      ],
+      [
+        "holdfast cluster import etcd://10.0.0.1:2379 --prefix shop/ --follow",
+        "to migrate with minimal downtime: stop the clients, press Ctrl-C, and point the clients at this cluster",
+      ],
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(importFrom));
