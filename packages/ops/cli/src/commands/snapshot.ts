@@ -93,19 +93,15 @@ export async function snapshotStatus(
 export async function checkFile(terminal: Terminal, file: string): Promise<CheckedFile> {
   const { readIndex, readSnapshot } = await import("@holdfast/backup");
   const index = await readIndex(file);
-  const bar = transferProgress(terminal, "checking");
+  using bar = transferProgress(terminal, "checking");
   const check = async (keyspace: string | undefined) => ({
     keyspace,
     ...(await readSnapshot(file, { keyspace, progress: (...at) => bar.update(...at) })),
   });
-  try {
-    const first = await check(index?.parts[0]?.keyspace);
-    const others = [];
-    for (const { keyspace } of index?.parts.slice(1) ?? []) others.push(await check(keyspace));
-    return { index, snapshots: [first, ...others] };
-  } finally {
-    bar.stop();
-  }
+  const first = await check(index?.parts[0]?.keyspace);
+  const others = [];
+  for (const { keyspace } of index?.parts.slice(1) ?? []) others.push(await check(keyspace));
+  return { index, snapshots: [first, ...others] };
 }
 
 async function show(
@@ -140,22 +136,15 @@ export async function snapshotExport(
   }
   const { chooseInFile } = await import("../restore/restore-source.ts");
   const { keyspace } = await chooseInFile(file, options);
-  const bar = transferProgress(terminal, "converting");
-  try {
-    const listener = { keyspace, progress: (...at: [number, number]) => bar.update(...at) };
-    if (options.allowAnonymous !== true && (await readSnapshot(file, listener)).hasAuth) {
-      throw new UsageError(
-        "the snapshot is from a store that had users, but an export has none, so etcd would accept any client; add --allow-anonymous, and enable authentication in etcd before clients can reach it",
-      );
-    }
-    const summary = await onDisk(etcdFile, () => exportForEtcd(file, etcdFile, listener));
-    bar.stop();
-    await write(
-      terminal.out,
-      summaryText(terminal, { ...summary, file: etcdFile }, options.output),
+  using bar = transferProgress(terminal, "converting");
+  const listener = { keyspace, progress: (...at: [number, number]) => bar.update(...at) };
+  if (options.allowAnonymous !== true && (await readSnapshot(file, listener)).hasAuth) {
+    throw new UsageError(
+      "the snapshot is from a store that had users, but an export has none, so etcd would accept any client; add --allow-anonymous, and enable authentication in etcd before clients can reach it",
     );
-    return EXIT.ok;
-  } finally {
-    bar.stop();
   }
+  const summary = await onDisk(etcdFile, () => exportForEtcd(file, etcdFile, listener));
+  bar.stop();
+  await write(terminal.out, summaryText(terminal, { ...summary, file: etcdFile }, options.output));
+  return EXIT.ok;
 }

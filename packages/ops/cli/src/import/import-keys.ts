@@ -128,12 +128,8 @@ async function withProgress<Result>(
   title: string,
   work: (progress: (keys: number, ofKeys: number) => void) => Promise<Result>,
 ): Promise<Result> {
-  const bar = keyProgress(terminal, title);
-  try {
-    return await work((...at) => bar.update(...at));
-  } finally {
-    bar.stop();
-  }
+  using bar = keyProgress(terminal, title);
+  return await work((...at) => bar.update(...at));
 }
 
 /** Calls `listening` as soon as a stop signal no longer ends the process. */

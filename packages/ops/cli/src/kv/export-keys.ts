@@ -77,33 +77,29 @@ async function streamKeys(
   const revision = wanted || latest;
   const summary = { revision, keys: 0, withTtl: 0, skipped: 0, missing: 0 };
   using leases = new LeaseDeadlines(store, timeoutOf(options));
-  const bar = keyProgress(screen, "exporting");
-  try {
-    for await (const entries of batchesOf(store.list(keys, { revision }))) {
-      const deadlines = options.skipLeased ? new Map<bigint, number>() : await leases.of(entries);
-      // A lock or a registration from the past must not return without its owner.
-      const isLive = (entry: Entry) =>
-        deadlines.has(entry.lease) && (wanted === 0 || hasSharedLease(entry));
-      const kept = entries.filter((entry) => entry.lease === 0n || isLive(entry));
-      const lines = kept.map(({ keyBytes: key, value, lease }) =>
-        formatRecord({ key, value, expiresAt: deadlines.get(lease) }),
-      );
-      await sink(lines.join(""));
-      summary.keys += kept.length;
-      summary.withTtl += kept.filter(({ lease }) => lease !== 0n).length;
-      summary.skipped += entries.length - kept.length;
-      if (wanted !== 0 && !options.skipLeased)
-        summary.missing += entries.filter(
-          (entry) => entry.lease !== 0n && !isLive(entry) && !isDeadlineId(entry.lease),
-        ).length;
-      bar.update(summary.keys + summary.skipped, count);
-    }
-    // An import takes an empty file for the output of a failed export.
-    if (summary.keys === 0) await sink("[]\n");
-    return summary;
-  } finally {
-    bar.stop();
+  using bar = keyProgress(screen, "exporting");
+  for await (const entries of batchesOf(store.list(keys, { revision }))) {
+    const deadlines = options.skipLeased ? new Map<bigint, number>() : await leases.of(entries);
+    // A lock or a registration from the past must not return without its owner.
+    const isLive = (entry: Entry) =>
+      deadlines.has(entry.lease) && (wanted === 0 || hasSharedLease(entry));
+    const kept = entries.filter((entry) => entry.lease === 0n || isLive(entry));
+    const lines = kept.map(({ keyBytes: key, value, lease }) =>
+      formatRecord({ key, value, expiresAt: deadlines.get(lease) }),
+    );
+    await sink(lines.join(""));
+    summary.keys += kept.length;
+    summary.withTtl += kept.filter(({ lease }) => lease !== 0n).length;
+    summary.skipped += entries.length - kept.length;
+    if (wanted !== 0 && !options.skipLeased)
+      summary.missing += entries.filter(
+        (entry) => entry.lease !== 0n && !isLive(entry) && !isDeadlineId(entry.lease),
+      ).length;
+    bar.update(summary.keys + summary.skipped, count);
   }
+  // An import takes an empty file for the output of a failed export.
+  if (summary.keys === 0) await sink("[]\n");
+  return summary;
 }
 
 /** Bounds the memory of an export. */

@@ -2,8 +2,8 @@ import { transferText } from "@holdfast/base";
 import { Presets, SingleBar } from "cli-progress";
 import type { Terminal } from "../terminal.ts";
 
-/** Shows the progress of a long operation in one line, which it erases at the end. */
-export interface ProgressBar {
+/** Shows the progress of a long operation in one line, which `stop` and disposal erase. */
+export interface ProgressBar extends Disposable {
   /** `total` is absent if it is unknown. */
   update(done: number, total?: number): void;
   /** Idempotent. */
@@ -15,7 +15,8 @@ const RATE_AFTER_MS = 300;
 
 /** Counts keys on standard error. If standard output is not a terminal, it writes nothing. */
 export function keyProgress({ err, isInteractive }: Terminal, title: string): ProgressBar {
-  if (!isInteractive) return { update: () => undefined, stop: () => undefined };
+  if (!isInteractive)
+    return { update: () => undefined, stop: () => undefined, [Symbol.dispose]: () => undefined };
   const bar = new SingleBar(
     {
       stream: err,
@@ -32,6 +33,7 @@ export function keyProgress({ err, isInteractive }: Terminal, title: string): Pr
       bar.update(done);
     },
     stop: () => bar.stop(),
+    [Symbol.dispose]: () => bar.stop(),
   };
 }
 
@@ -59,5 +61,6 @@ export function transferProgress({ err }: Pick<Terminal, "err">, title: string):
       line.update(0);
     },
     stop: () => line.stop(),
+    [Symbol.dispose]: () => line.stop(),
   };
 }
