@@ -12,16 +12,6 @@ export class HttpRequestError extends HoldfastError {
   }
 }
 
-/** Returns the events that match the parameters of `/events`. */
-export async function requestEvents(
-  endpoints: readonly string[],
-  query: URLSearchParams,
-  timeoutMs: number,
-): Promise<readonly ClusterEvent[]> {
-  const response = await requestJson(endpoints, `/events?${query}`, timeoutMs);
-  return (response as { readonly events: readonly ClusterEvent[] }).events;
-}
-
 const CODES: Readonly<Record<number, string>> = {
   400: "INVALID_ARGUMENT",
   401: "NOT_AUTHENTICATED",
@@ -29,21 +19,22 @@ const CODES: Readonly<Record<number, string>> = {
 };
 
 /**
- * Returns the JSON that the first responding node sends for `path`.
+ * Returns the events that match the parameters of `/events`, from the first node that responds.
  *
  * @throws HttpRequestError
  */
-async function requestJson(
+export async function requestEvents(
   endpoints: readonly string[],
-  path: string,
+  query: URLSearchParams,
   timeoutMs: number,
-): Promise<unknown> {
+): Promise<readonly ClusterEvent[]> {
+  const path = `/events?${query}`;
   const { requestNode } = await import("@holdfast/client");
   const problems: string[] = [];
   for (const endpoint of endpoints) {
     try {
       const { status, text } = await requestNode(endpoint, path, { timeoutMs });
-      if (status === 200) return JSON.parse(text);
+      if (status === 200) return JSON.parse(text).events;
       const code = CODES[status];
       if (code !== undefined) throw new HttpRequestError(code, errorIn(text));
       const why = status === 404 ? `its version does not support ${path}` : errorIn(text);
