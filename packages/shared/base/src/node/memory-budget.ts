@@ -1,6 +1,5 @@
-import { readFileSync } from "node:fs";
 import { TooLittleMemoryError } from "../memory-user.ts";
-import { availableBytes } from "./memory-limit.ts";
+import { availableBytes, textIfReadable } from "./memory-limit.ts";
 
 const MIB = 1024 * 1024;
 /** The smallest budget that a node accepts. */
@@ -80,15 +79,8 @@ export class MemoryBudget {
    * kernel can drop.
    */
   usedBytes(): number {
-    try {
-      return (
-        1024 *
-          Number(/^RssAnon:\s*(\d+)/m.exec(readFileSync("/proc/self/status", "latin1"))?.[1]) ||
-        process.memoryUsage.rss()
-      );
-    } catch {
-      return process.memoryUsage.rss();
-    }
+    const kibibytes = /^RssAnon:\s*(\d+)/m.exec(textIfReadable("/proc/self/status"))?.[1];
+    return 1024 * Number(kibibytes) || process.memoryUsage.rss();
   }
 
   /**

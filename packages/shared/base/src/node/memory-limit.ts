@@ -42,7 +42,8 @@ export function cgroupLimitBytes(root = "/"): number {
   return Math.min(...limits.map((text) => Number(text) || Number.POSITIVE_INFINITY));
 }
 
-function textIfReadable(path: string): string {
+/** Reads a file of `/proc` or `/sys`; empty if that fails. */
+export function textIfReadable(path: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch {

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { textIfReadable } from "./memory-limit.ts";
 
 /** The most file descriptors for each use that grows with the load or the data. */
 export interface DescriptorShares {
@@ -34,16 +34,7 @@ export function descriptorShares(limit: number = openFilesLimit()): DescriptorSh
  * Returns `ulimit -n` of this process, which Node.js raises to the hard limit; infinity if there is
  * no limit or it is unknown.
  */
-export function openFilesLimit(limits: string = ownLimits()): number {
+export function openFilesLimit(limits: string = textIfReadable("/proc/self/limits")): number {
   const soft = /^Max open files\s+(\d+)/m.exec(limits)?.[1];
   return soft === undefined ? Number.POSITIVE_INFINITY : Number(soft);
-}
-
-function ownLimits(): string {
-  try {
-    return readFileSync("/proc/self/limits", "utf8");
-  } catch {
-    // Only Linux has this file.
-    return "";
-  }
 }
