@@ -9,7 +9,8 @@ import {
   fullStatus,
   UnaryCall,
 } from "@holdfast/grpc-http2";
-import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
+import { statusOfError, unexpectedStatus } from "@holdfast/protocol";
+import { RejectedCallError } from "../grpc/server-stream.ts";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import {
   type Exchange,
@@ -64,7 +65,7 @@ export async function serveUnary(
     if (typeof text === "string") sendJson(response, 200, text);
     else await sendPieces(response, text);
   } catch (error) {
-    if (error instanceof CallFailure) return reject(response, error.status);
+    if (error instanceof RejectedCallError) return reject(response, error.status);
     return reject(response, statusOfError(error) ?? unexpectedStatus(error));
   }
 }
@@ -123,19 +124,10 @@ function* scanSteps(body: Buffer): Generator<void, string> {
   return request ?? "{}";
 }
 
-class CallFailure extends Error {
-  readonly status: WireStatus;
-
-  constructor(failed: WireStatus) {
-    super(failed.details);
-    this.status = failed;
-  }
-}
-
 function answerOf(handler: Handler, call: UnaryCall, delivery: Delivery): Promise<object> {
   return new Promise((resolve, reject) => {
     handler(call, (failure, response) => {
-      if (failure) return reject(new CallFailure(fullStatus(failure)));
+      if (failure) return reject(new RejectedCallError(fullStatus(failure)));
       call.delivery = delivery;
       resolve(response ?? {});
     });

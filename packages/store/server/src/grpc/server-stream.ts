@@ -16,7 +16,7 @@ type StreamMethod<Request, Response> = (
   signal: AbortSignal,
 ) => AsyncIterable<Response>;
 
-/** Thrown by a generator to end its stream with a status. */
+/** Ends a call with a status. A generator throws it to end its stream. */
 export class RejectedCallError extends Error {
   readonly status: WireStatus;
 
