@@ -33,6 +33,20 @@ export class CopiedSeries {
     });
   }
 
+  /** Adds a gauge with labels. A scrape shows only the series that `copy` sets. */
+  gauges(name: string, help: string, labelNames: string[], copy: (gauge: Gauge) => void): void {
+    const gauge: Gauge = new Gauge({
+      name,
+      help,
+      labelNames,
+      registers: [this.#registry],
+      collect: () => {
+        gauge.reset();
+        copy(gauge);
+      },
+    });
+  }
+
   counter(
     name: string,
     help: string,

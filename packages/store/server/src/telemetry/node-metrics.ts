@@ -5,7 +5,7 @@ import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import { Counter, collectDefaultMetrics, Gauge, type Registry } from "prom-client";
 import type { NodeCertificates } from "../node-certificates.ts";
-import type { MethodCalls, RpcMetrics } from "../requests/rpc-metrics.ts";
+import type { MethodCalls, MethodName, RpcMetrics } from "../requests/rpc-metrics.ts";
 import { CopiedSeries, type HistogramValue, histogramValues } from "./copied-series.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import type { MetricSources } from "./metric-sources.ts";
@@ -36,11 +36,10 @@ export class NodeMetrics {
     this.#series = new CopiedSeries(this.#registry);
     this.#keyspaceSeries = sources.keyspaceSeries;
     this.#defaultMetrics(sources.scrapedDelay);
-    this.#leaderChanges = new Counter({
-      name: "etcd_server_leader_changes_seen_total",
-      help: "Number of leader changes seen by this member.",
-      registers: [this.#registry],
-    });
+    this.#leaderChanges = this.#count(
+      "etcd_server_leader_changes_seen_total",
+      "Number of leader changes seen by this member.",
+    );
     this.#series.seconds(
       "etcd_disk_wal_fsync_duration_seconds",
       "WAL fsync latency.",
@@ -169,34 +168,20 @@ export class NodeMetrics {
   }
 
   #named(name: string, label: string, read: () => string | undefined): void {
-    const gauge: Gauge = new Gauge({
-      name,
-      help: `1, with the ${label} as its label.`,
-      labelNames: [label],
-      registers: [this.#registry],
-      collect: () => {
-        gauge.reset();
-        const value = read();
-        if (value !== undefined) gauge.set({ [label]: value }, 1);
-      },
+    this.#series.gauges(name, `1, with the ${label} as its label.`, [label], (gauge) => {
+      const value = read();
+      if (value !== undefined) gauge.set({ [label]: value }, 1);
     });
   }
 
   #backup({ replicas }: MetricSources): void {
     const gauge = (name: string, help: string, figure: keyof BackupHealth): void => {
-      const series: Gauge = new Gauge({
-        name,
-        help,
-        labelNames: ["keyspace"],
-        registers: [this.#registry],
-        collect: () => {
-          series.reset();
-          series.set(0);
-          for (const { name: keyspace, services, backup } of replicas.all) {
-            if (backup)
-              series.set(services.keyspace ? { keyspace } : {}, Number(backup.health()[figure]));
-          }
-        },
+      this.#series.gauges(name, help, ["keyspace"], (series) => {
+        series.set(0);
+        for (const { name: keyspace, services, backup } of replicas.all) {
+          if (backup)
+            series.set(services.keyspace ? { keyspace } : {}, Number(backup.health()[figure]));
+        }
       });
     };
     gauge(
@@ -232,17 +217,15 @@ export class NodeMetrics {
       "Open connections on the client port.",
       connections,
     );
-    this.#series.counter(
+    this.#series.total(
       "etcd_network_client_grpc_received_bytes_total",
       "Bytes received from gRPC clients.",
-      [],
-      (counter) => counter.inc(grpcBytes().received),
+      () => grpcBytes().received,
     );
-    this.#series.counter(
+    this.#series.total(
       "etcd_network_client_grpc_sent_bytes_total",
       "Bytes sent to gRPC clients.",
-      [],
-      (counter) => counter.inc(grpcBytes().sent),
+      () => grpcBytes().sent,
     );
   }
 
@@ -254,8 +237,7 @@ export class NodeMetrics {
   ): void {
     this.#series.counter(name, help, ["grpc_type", "grpc_service", "grpc_method"], (counter) => {
       for (const calls of rpcMetrics.methods()) {
-        const { type, service, method } = calls.name;
-        counter.inc({ grpc_type: type, grpc_service: service, grpc_method: method }, read(calls));
+        counter.inc(labelsOf(calls.name), read(calls));
       }
     });
   }
@@ -348,12 +330,10 @@ export class NodeMetrics {
       ["grpc_type", "grpc_service", "grpc_method", "grpc_code"],
       (counter) => {
         for (const calls of rpcMetrics.methods()) {
-          const { type, service, method } = calls.name;
           for (const [name, code] of codes) {
             const handled = calls.handled(code);
             if (handled === 0 && code !== status.OK) continue;
-            const labels = { grpc_type: type, grpc_service: service, grpc_method: method };
-            counter.inc({ ...labels, grpc_code: codeLabel(name) }, handled);
+            counter.inc({ ...labelsOf(calls.name), grpc_code: codeLabel(name) }, handled);
           }
         }
       },
@@ -381,17 +361,16 @@ export class NodeMetrics {
   }
 
   #callsInFlight(rpcMetrics: RpcMetrics): void {
-    const gauge: Gauge<"grpc_service" | "grpc_method"> = new Gauge({
-      name: "holdfast_grpc_calls_in_flight",
-      help: "Open calls and streams.",
-      labelNames: ["grpc_service", "grpc_method"],
-      registers: [this.#registry],
-      collect: () => {
+    this.#series.gauges(
+      "holdfast_grpc_calls_in_flight",
+      "Open calls and streams.",
+      ["grpc_service", "grpc_method"],
+      (gauge) => {
         for (const { name, inFlight } of rpcMetrics.methods()) {
           gauge.set({ grpc_service: name.service, grpc_method: name.method }, inFlight);
         }
       },
-    });
+    );
   }
 
   /**
@@ -412,18 +391,17 @@ export class NodeMetrics {
   }
 
   #eventLoop(delay: EventLoopDelay): void {
-    const gauge: Gauge<"quantile"> = new Gauge({
-      name: "holdfast_event_loop_delay_seconds",
-      help: "Event-loop delay since the node started.",
-      labelNames: ["quantile"],
-      registers: [this.#registry],
-      collect: () => {
+    this.#series.gauges(
+      "holdfast_event_loop_delay_seconds",
+      "Event-loop delay since the node started.",
+      ["quantile"],
+      (gauge) => {
         const { p50, p99, max } = delay.read();
         gauge.set({ quantile: "0.5" }, p50);
         gauge.set({ quantile: "0.99" }, p99);
         gauge.set({ quantile: "1" }, max);
       },
-    });
+    );
   }
 
   #watches({ watches: read }: MetricSources): void {
@@ -470,15 +448,14 @@ export class NodeMetrics {
   }
 
   #certificates(certificates: NodeCertificates): void {
-    const gauge: Gauge<"port"> = new Gauge({
-      name: "holdfast_certificate_expiry_days",
-      help: "Days until a port's certificate expires.",
-      labelNames: ["port"],
-      registers: [this.#registry],
-      collect: () => {
+    this.#series.gauges(
+      "holdfast_certificate_expiry_days",
+      "Days until a port's certificate expires.",
+      ["port"],
+      (gauge) => {
         for (const { port, days } of certificates.daysLeft()) gauge.set({ port }, days);
       },
-    });
+    );
   }
 
   #disk(space: { readonly status: DiskSpaceStatus }, { status: read }: MetricSources): void {
@@ -524,10 +501,9 @@ const OPERATION_DURATIONS = "holdfast_operation_seconds";
 
 function durationsOfCalls({ name, durations }: MethodCalls): readonly HistogramValue[] {
   if (name.type !== "unary") return [];
-  const labels = {
-    grpc_type: name.type,
-    grpc_service: name.service,
-    grpc_method: name.method,
-  };
-  return histogramValues(CALL_DURATIONS, labels, durations);
+  return histogramValues(CALL_DURATIONS, labelsOf(name), durations);
+}
+
+function labelsOf({ type, service, method }: MethodName): Record<string, string> {
+  return { grpc_type: type, grpc_service: service, grpc_method: method };
 }

@@ -1,6 +1,7 @@
 import { hexId, type MemberId } from "@holdfast/base";
 import type { PeerStats } from "@holdfast/transport";
-import { Counter, Gauge, Histogram, type Registry } from "prom-client";
+import { Histogram, type Registry } from "prom-client";
+import { CopiedSeries } from "./copied-series.ts";
 
 /** 0.1 ms to 3.3 s, as in etcd. */
 const ROUND_TRIP_BUCKETS = Array.from({ length: 16 }, (_, power) => 0.0001 * 2 ** power);
@@ -16,23 +17,16 @@ export class PeerMetrics {
     registry: Registry,
     sources: { own(): MemberId | undefined; peers(): readonly PeerStats[] },
   ) {
-    const registers = [registry];
+    const series = new CopiedSeries(registry);
     const counter = (
       name: string,
       help: string,
       labelName: "To" | "From",
       read: (peer: PeerStats) => number,
     ): void => {
-      const made: Counter = new Counter({
-        name,
-        help,
-        labelNames: [labelName],
-        registers,
-        collect: () => {
-          made.reset();
-          for (const peer of sources.peers())
-            made.inc({ [labelName]: hexId(peer.member) }, read(peer));
-        },
+      series.counter(name, help, [labelName], (made) => {
+        for (const peer of sources.peers())
+          made.inc({ [labelName]: hexId(peer.member) }, read(peer));
       });
     };
     counter(
@@ -53,25 +47,23 @@ export class PeerMetrics {
       "To",
       ({ messagesDropped }) => messagesDropped,
     );
-    const active: Gauge<"Local" | "Remote"> = new Gauge({
-      name: "etcd_network_active_peers",
-      help: "1 for each connected peer.",
-      labelNames: ["Local", "Remote"],
-      registers,
-      collect: () => {
-        active.reset();
+    series.gauges(
+      "etcd_network_active_peers",
+      "1 for each connected peer.",
+      ["Local", "Remote"],
+      (active) => {
         const own = sources.own();
         if (own === undefined) return;
         for (const { member, connected } of sources.peers())
           active.set({ Local: hexId(own), Remote: hexId(member) }, Number(connected));
       },
-    });
+    );
     this.#roundTrips = new Histogram({
       name: "etcd_network_peer_round_trip_time_seconds",
       help: "Round-trip time to each peer.",
       labelNames: ["To"],
       buckets: ROUND_TRIP_BUCKETS,
-      registers,
+      registers: [registry],
     });
   }
 
