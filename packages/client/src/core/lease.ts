@@ -13,7 +13,7 @@ import {
 } from "@holdfast/protocol/runtime";
 import { BIGINT, checkFields, type Fields, INTEGER, SIGNAL } from "./fields.ts";
 import { failureError } from "./keys/operation-response.ts";
-import { invalidArgument, RequestError } from "./request-error.ts";
+import { invalidArgument, RequestError, rejected } from "./request-error.ts";
 import { TIMEOUT, TIMEOUT_MS_MAX } from "./session/call.ts";
 
 export interface LeaseOptions {
@@ -224,14 +224,7 @@ export class Lease implements AsyncDisposable {
     this.#cancelRenewal?.();
     this.#cancelEnd?.();
     if (!this.#isToRevoke) this.#deps.closed(this);
-    this.#lost.abort(
-      new RequestError({
-        code: "LEASE_LOST",
-        message: why,
-        outcome: "not-applied",
-        retryable: false,
-      }),
-    );
+    this.#lost.abort(new RequestError(rejected("LEASE_LOST", why)));
   }
 }
 

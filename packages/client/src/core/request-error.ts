@@ -71,12 +71,7 @@ export function hasCode(failure: unknown, ...codes: readonly ErrorCode[]): boole
 
 /** For input that the client rejects without asking a node. */
 export function invalidArgument(message: string): RequestError {
-  return new RequestError({
-    code: "INVALID_ARGUMENT",
-    message,
-    outcome: "not-applied",
-    retryable: false,
-  });
+  return new RequestError(rejected("INVALID_ARGUMENT", message));
 }
 
 export function closedError(outcome: Outcome): RequestError {
@@ -117,12 +112,8 @@ export function abortedError(outcome: Outcome, reason: unknown): RequestError {
 }
 
 export function overloadedError(what: string): RequestError {
-  return new RequestError({
-    code: "OVERLOADED",
-    message: `${what}; wait for responses before sending more`,
-    outcome: "not-applied",
-    retryable: true,
-  });
+  const message = `${what}; wait for responses before sending more`;
+  return new RequestError({ ...rejected("OVERLOADED", message), retryable: true });
 }
 
 export function tooLargeError(found: {

@@ -19,7 +19,7 @@ import type { FrequentClient, FrequentKey, NodeLoad } from "../core/cluster/node
 import type { KeysSize, MeasureOptions, PrefixSizes } from "../core/cluster/prefix-sizes.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
 import { toBytes } from "../core/keys/key-selector.ts";
-import { abortedError, RequestError } from "../core/request-error.ts";
+import { abortedError, RequestError, rejected } from "../core/request-error.ts";
 import { loadProtocol } from "./client-protocol.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";
@@ -242,13 +242,8 @@ function isUnimplemented(failure: unknown): boolean {
 }
 
 function cannotMeasure(address: string, cause: unknown): RequestError {
-  return new RequestError({
-    code: "UNIMPLEMENTED",
-    message: `${address} cannot measure prefixes: it is not a Holdfast node`,
-    outcome: "not-applied",
-    retryable: false,
-    cause,
-  });
+  const message = `${address} cannot measure prefixes: it is not a Holdfast node`;
+  return new RequestError({ ...rejected("UNIMPLEMENTED", message), cause });
 }
 
 function memberOf(wire: WireAdminMemberRead): ClusterMember {

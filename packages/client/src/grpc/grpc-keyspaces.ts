@@ -16,7 +16,7 @@ import {
   type Keyspaces,
 } from "../core/cluster/keyspaces.ts";
 import { BOOLEAN, COUNT, checkFields, type Fields, rule, TEXT } from "../core/fields.ts";
-import { hasCode, invalidArgument, RequestError } from "../core/request-error.ts";
+import { hasCode, invalidArgument, RequestError, rejected } from "../core/request-error.ts";
 import { TIMEOUT } from "../core/session/call.ts";
 import { adminErrorOf } from "./admin-endpoint.ts";
 import { loadProtocol } from "./client-protocol.ts";
@@ -276,12 +276,7 @@ export class GrpcKeyspaces implements Keyspaces {
 }
 
 function unusable(message: string): RequestError {
-  return new RequestError({
-    code: "UNAVAILABLE",
-    message,
-    outcome: "not-applied",
-    retryable: true,
-  });
+  return new RequestError({ ...rejected("UNAVAILABLE", message), retryable: true });
 }
 
 function wireSettings(settings: KeyspaceSettings): WireKeyspaceSettings {

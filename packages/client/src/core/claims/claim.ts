@@ -421,10 +421,5 @@ function abortReason({ lease }: QueuedClaim, signal: AbortSignal | undefined): R
 }
 
 function lostError(message: string): RequestError {
-  return new RequestError({
-    code: "LEASE_LOST",
-    message,
-    outcome: "not-applied",
-    retryable: false,
-  });
+  return new RequestError(rejected("LEASE_LOST", message));
 }

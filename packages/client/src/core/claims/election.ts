@@ -1,7 +1,7 @@
 import type { CallOptions } from "../call-options.ts";
 import type { Entry } from "../keys/entry.ts";
 import type { BytesLike } from "../keys/key-selector.ts";
-import { hasCode, RequestError } from "../request-error.ts";
+import { hasCode, RequestError, rejected } from "../request-error.ts";
 import type { Backoff } from "../resilience/backoff.ts";
 import { TIMEOUT_MS_MAX } from "../session/call.ts";
 import type { Claim, ClaimClient } from "./claim.ts";
@@ -32,12 +32,8 @@ export class Leadership extends HeldClaim {
       then: [{ kind: "put", key, value, lease: lease.id }],
     });
     if (succeeded) return;
-    throw new RequestError({
-      code: "NOT_LEADER",
-      message: "this client is no longer the election leader",
-      outcome: "not-applied",
-      retryable: false,
-    });
+    const message = "this client is no longer the election leader";
+    throw new RequestError(rejected("NOT_LEADER", message));
   }
 
   /** Resigns, so that the next candidate becomes the leader. */

@@ -1,5 +1,5 @@
 import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
-import { RequestError } from "../request-error.ts";
+import { RequestError, rejected } from "../request-error.ts";
 import type {
   SessionFrame,
   SessionReply,
@@ -59,11 +59,6 @@ export class Attempt {
 
 /** The error of a failed attempt. */
 export function unavailable(address: string, reason: string, cause?: unknown): RequestError {
-  return new RequestError({
-    code: "UNAVAILABLE",
-    message: `${address}: ${reason}`,
-    outcome: "not-applied",
-    retryable: true,
-    cause,
-  });
+  const message = `${address}: ${reason}`;
+  return new RequestError({ ...rejected("UNAVAILABLE", message), retryable: true, cause });
 }

@@ -1,5 +1,5 @@
 import { type Clock, hexId, type Millis } from "@holdfast/protocol/runtime";
-import { RequestError } from "../request-error.ts";
+import { RequestError, rejected } from "../request-error.ts";
 
 /**
  * How long the client drops an advertised address of another cluster, in ms. An operator may repair
@@ -81,10 +81,6 @@ export function otherClusterReason(found: number, expected: number): string {
 }
 
 export function clusterChangedError(address: string): RequestError {
-  return new RequestError({
-    code: "CLUSTER_CHANGED",
-    message: `${address} now belongs to another cluster, possibly after a restore; re-read the keys before continuing`,
-    outcome: "not-applied",
-    retryable: false,
-  });
+  const message = `${address} now belongs to another cluster, possibly after a restore; re-read the keys before continuing`;
+  return new RequestError(rejected("CLUSTER_CHANGED", message));
 }

@@ -1,6 +1,6 @@
 import { below } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
-import { isTemporary, RequestError } from "../request-error.ts";
+import { isTemporary, RequestError, rejected } from "../request-error.ts";
 import { Backoff, type BackoffDeps } from "../resilience/backoff.ts";
 import { RetryBudget } from "../resilience/retry-budget.ts";
 import { RetryTimer } from "../resilience/retry-timer.ts";
@@ -231,10 +231,6 @@ export class WatchRouter {
 }
 
 function overloadedError(reason: string): RequestError {
-  return new RequestError({
-    code: "OVERLOADED",
-    message: `all nodes have reached their watch limit: ${reason}`,
-    outcome: "not-applied",
-    retryable: true,
-  });
+  const message = `all nodes have reached their watch limit: ${reason}`;
+  return new RequestError({ ...rejected("OVERLOADED", message), retryable: true });
 }

@@ -4,7 +4,13 @@ import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL, TEXT } from "../fields.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
 import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
-import { abortedError, closedError, invalidArgument, RequestError } from "../request-error.ts";
+import {
+  abortedError,
+  closedError,
+  invalidArgument,
+  RequestError,
+  rejected,
+} from "../request-error.ts";
 import type { BackoffDeps } from "../resilience/backoff.ts";
 import { clusterChangedError } from "../session/cluster-identity.ts";
 import { type Change, toChanges } from "./change.ts";
@@ -308,10 +314,5 @@ function positionOf({ after, from }: WatchOptions): WatchPosition | undefined {
 }
 
 function rejectedError(reason: string): RequestError {
-  return new RequestError({
-    code: "WATCH_REFUSED",
-    message: reason,
-    outcome: "not-applied",
-    retryable: false,
-  });
+  return new RequestError(rejected("WATCH_REFUSED", reason));
 }
