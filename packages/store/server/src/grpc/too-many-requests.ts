@@ -4,16 +4,10 @@ import { assert } from "@holdfast/base";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError } from "@holdfast/replica";
 
-/**
- * Tells gRPC clients with a retry policy how long to wait, in ms. etcd's clients have no such
- * policy and return the error.
- */
-export const RETRY_HINT: Readonly<Record<string, string>> = Object.freeze({
-  "grpc-retry-pushback-ms": String(ADMISSION_LIMITS.waitMs),
-});
-
 const metadata = new Metadata();
-for (const [name, value] of Object.entries(RETRY_HINT)) metadata.set(name, value);
+// Tells gRPC clients with a retry policy how long to wait, in ms. etcd's clients have no such
+// policy and return the error.
+metadata.set("grpc-retry-pushback-ms", String(ADMISSION_LIMITS.waitMs));
 
 /**
  * The status of a call that the node rejects because it is overloaded. The server encodes this
