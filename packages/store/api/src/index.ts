@@ -61,5 +61,5 @@ export type {
   WatchSink,
 } from "./watch/watch-messages.ts";
 export { WATCH_LIMITS, weightOf } from "./watch/watch-messages.ts";
-export { WatchService } from "./watch/watch-service.ts";
+export { type WatchCounts, WatchService } from "./watch/watch-service.ts";
 export type { WatchStream } from "./watch/watch-stream.ts";

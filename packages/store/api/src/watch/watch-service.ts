@@ -17,6 +17,15 @@ import { WatchHub, type WatchHubDeps } from "./watch-hub.ts";
 import { WATCH_LIMITS, type WatchLimits, type WatchSink } from "./watch-messages.ts";
 import { WatchStream } from "./watch-stream.ts";
 
+export interface WatchCounts {
+  readonly streams: number;
+  readonly watches: number;
+  /** Watches that are behind, so that the node reads their events from disk. */
+  readonly behind: number;
+  /** Events sent since the start. */
+  readonly events: number;
+}
+
 export interface WatchDeps extends Pick<WatchHubDeps, "memory"> {
   readonly replica: ReplicaApi;
   readonly calls: Pick<ReplicaCalls, "floor" | "forwarder">;
@@ -82,12 +91,7 @@ export class WatchService {
     );
   }
 
-  counts(): {
-    readonly streams: number;
-    readonly watches: number;
-    readonly behind: number;
-    readonly events: number;
-  } {
+  counts(): WatchCounts {
     const { watchers, watchersBehind } = this.hub;
     const events = this.#events;
     return { streams: this.#streams.size, watches: watchers, behind: watchersBehind, events };

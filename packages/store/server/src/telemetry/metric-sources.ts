@@ -1,4 +1,4 @@
-import type { DegradationLevel, RequestMeter } from "@holdfast/api";
+import type { DegradationLevel, RequestMeter, WatchCounts } from "@holdfast/api";
 import type { AuditLog } from "@holdfast/auth";
 import type { MemoryBudget } from "@holdfast/base/node";
 import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
@@ -9,15 +9,6 @@ import type { NodeCertificates } from "../node-certificates.ts";
 import type { RpcMetrics } from "../requests/rpc-metrics.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import type { ReplicaMetrics } from "./replica-metrics.ts";
-
-export interface WatchCounts {
-  readonly streams: number;
-  readonly watches: number;
-  /** Watches that are behind, so that the node reads their events from disk. */
-  readonly behind: number;
-  /** Events sent since the start. */
-  readonly events: number;
-}
 
 export interface MetricSources {
   status(): ReplicaStatus;
