@@ -1,4 +1,3 @@
-import type { RequestMeter } from "@holdfast/api";
 import { clusterSafety, lastCopies } from "@holdfast/base";
 import type { KeyspaceState } from "@holdfast/keyspaces";
 import type { ReplicaStatus } from "@holdfast/replica";
@@ -33,18 +32,22 @@ const BACKUP_TIME: Series<OpenReplica> = [
   "Time at which this replica last sent a snapshot to a client; with a continuous backup, the current time.",
   ({ backup, services }) => (backup ? Date.now() : services.maintenance.savedAt) / 1000,
 ];
-const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
-  ["reads_total", "Reads.", ({ reads }) => reads.count],
-  ["writes_total", "Total number of writes and transactions.", ({ writes }) => writes.count],
+const OF_ITS_CLIENTS: readonly Series<OpenReplica>[] = [
+  ["reads_total", "Reads.", ({ services }) => services.meter.reads.count],
+  [
+    "writes_total",
+    "Total number of writes and transactions.",
+    ({ services }) => services.meter.writes.count,
+  ],
   [
     "failed_operations_total",
     "Total number of failed reads and writes.",
-    ({ reads, writes }) => reads.failed + writes.failed,
+    ({ services: { meter } }) => meter.reads.failed + meter.writes.failed,
   ],
   [
     "operation_seconds_total",
     "Read and write latency.",
-    ({ reads, writes }) => reads.seconds + writes.seconds,
+    ({ services: { meter } }) => meter.reads.seconds + meter.writes.seconds,
   ],
 ];
 
@@ -57,9 +60,9 @@ export async function keyspaceMetrics({ keyspaces, router, replicas }: Node): Pr
   const all = keyspaces.list();
   if (all.length === 0) return "";
   const registry = new Registry();
-  const add = <Source>(
+  const add = <Source extends { readonly name: string }>(
     series: readonly Series<Source>[],
-    sources: readonly (readonly [keyspace: string, source: Source])[],
+    sources: readonly Source[],
   ): void => {
     for (const [name, help, read] of series) {
       const options = {
@@ -69,30 +72,16 @@ export async function keyspaceMetrics({ keyspaces, router, replicas }: Node): Pr
         registers: [registry],
       };
       const metric = name.endsWith("_total") ? new Counter(options) : new Gauge(options);
-      for (const [keyspace, source] of sources) metric.inc({ keyspace }, read(source));
+      for (const source of sources) metric.inc({ keyspace: source.name }, read(source));
     }
   };
   const local = all.flatMap(({ name }) => router.local(name, "member") ?? []);
-  add(
-    OF_THE_GROUP,
-    all.map((state) => [state.name, state]),
-  );
-  add(
-    OF_THE_REPLICA,
-    local.map(({ name, replica }) => [name, replica.status()]),
-  );
-  add(
-    OF_ITS_CLIENTS,
-    local.map(({ name, services }) => [name, services.meter]),
-  );
-  add(
-    [DEGRADATION],
-    local.map((open) => [open.name, open]),
-  );
-  add(
-    [BACKUP_TIME],
-    [replicas.default, ...local].map((open) => [open.name, open]),
-  );
+  const statuses = local.map(({ name, replica }) => ({ ...replica.status(), name }));
+  add(OF_THE_GROUP, all);
+  add(OF_THE_REPLICA, statuses);
+  add(OF_ITS_CLIENTS, local);
+  add([DEGRADATION], local);
+  add([BACKUP_TIME], [replicas.default, ...local]);
   return registry.metrics();
 }
 
