@@ -127,7 +127,7 @@ class NodeRun implements RunningNode {
   readonly #server: NodeServer;
   readonly #config: RunningConfig;
   readonly #events: EventLog;
-  #resolveStopped: (end: NodeEnd) => void = () => undefined;
+  readonly #end = Promise.withResolvers<NodeEnd>();
   #stopping: Promise<void> | undefined;
 
   constructor(server: NodeServer, config: RunningConfig, events: EventLog, logger: Logger) {
@@ -138,9 +138,7 @@ class NodeRun implements RunningNode {
     this.#server = server;
     this.#config = config;
     this.#events = events;
-    this.stopped = new Promise((resolve) => {
-      this.#resolveStopped = resolve;
-    });
+    this.stopped = this.#end.promise;
     this.ready = new Promise((resolve) => {
       void node.untilReady().then((isReady) => {
         if (!isReady) return;
@@ -178,7 +176,7 @@ class NodeRun implements RunningNode {
     await this.#server.stop();
     await this.#events.close();
     this.logger.info({ code: "node-stopped" }, "node stopped");
-    this.#resolveStopped({ reason: "stopped" });
+    this.#end.resolve({ reason: "stopped" });
   }
 
   async #failed(failure: unknown): Promise<void> {
@@ -186,6 +184,6 @@ class NodeRun implements RunningNode {
     await this.#server.stop().catch(() => undefined);
     if (this.#stopping !== undefined) return;
     await this.#events.close();
-    this.#resolveStopped({ reason: "failed", message: messageOf(failure) });
+    this.#end.resolve({ reason: "failed", message: messageOf(failure) });
   }
 }

@@ -140,7 +140,7 @@ export class RpcMetrics {
   readonly #methods: MethodCalls[] = [];
   readonly #logger: Logger;
   readonly #meter: RequestMeter | undefined;
-  #waiting: (() => void)[] = [];
+  #idle: PromiseWithResolvers<void> | undefined;
 
   /** @param meter also measures the requests; default: none */
   constructor(logger: Logger, meter?: RequestMeter) {
@@ -170,15 +170,13 @@ export class RpcMetrics {
   /** Resolves when no call is in flight. */
   idle(): Promise<void> {
     if (this.inFlight() === 0) return Promise.resolve();
-    return new Promise((resolve) => {
-      this.#waiting.push(resolve);
-    });
+    this.#idle ??= Promise.withResolvers();
+    return this.#idle.promise;
   }
 
   #callEnded(): void {
-    if (this.#waiting.length === 0 || this.inFlight() > 0) return;
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const resolve of waiting) resolve();
+    if (this.#idle === undefined || this.inFlight() > 0) return;
+    this.#idle.resolve();
+    this.#idle = undefined;
   }
 }
