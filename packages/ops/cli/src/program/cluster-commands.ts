@@ -14,7 +14,6 @@ import {
   type Context,
   enableFaultsOption,
   GLOBAL_OPTIONS_HELP,
-  type HoldfastCommand,
   logLevelOption,
 } from "./context.ts";
 
@@ -242,15 +241,10 @@ function addCert({ cluster, action }: Context): void {
     );
 }
 
-function addAlarm(context: Context): void {
-  const alarm = context.cluster
+function addAlarm({ cluster, action }: Context): void {
+  const alarm = cluster
     .command("alarm")
     .description("list or disarm the alarms that make the cluster reject writes");
-  addAlarmList(context, alarm);
-  addAlarmDisarm(context, alarm);
-}
-
-function addAlarmList({ action }: Context, alarm: HoldfastCommand): void {
   alarm
     .command("list")
     .description(
@@ -259,9 +253,6 @@ function addAlarmList({ action }: Context, alarm: HoldfastCommand): void {
     .examples(["holdfast cluster alarm list -o json", "with etcd's field names"])
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(alarmList));
-}
-
-function addAlarmDisarm({ action }: Context, alarm: HoldfastCommand): void {
   alarm
     .command("disarm")
     .description("disarm all alarms; a disk-full alarm clears itself once space is free")
