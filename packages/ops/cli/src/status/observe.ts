@@ -1,4 +1,4 @@
-import type { EndpointStatus, NodeUp } from "@holdfast/client";
+import type { NodeUp } from "@holdfast/client";
 import type {
   ClusterEvent,
   KnownMembers,
@@ -32,7 +32,7 @@ export async function observe(
   timeoutMs: number,
 ): Promise<Observation> {
   const view = await queryCluster(endpoints, timeoutMs);
-  const up = view.nodes.filter(isUp);
+  const up = view.nodes.filter((node) => node.kind === "up");
   const addresses = up.map(({ endpoint }) => endpoint);
   const before = await Promise.all(addresses.map((address) => sample(address, timeoutMs)));
   const reliable = reliableEndpoints(up);
@@ -54,10 +54,6 @@ export async function observe(
     }),
   );
   return { view, nodes, events, isOpen, now: Date.now() };
-}
-
-function isUp(node: EndpointStatus): node is NodeUp {
-  return node.kind === "up";
 }
 
 function nameOf({ memberId, endpoint }: NodeUp, known: KnownMembers | undefined): string {
