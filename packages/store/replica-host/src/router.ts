@@ -21,6 +21,8 @@ import { isStale, isUndecided, type ServingMode, servingMode } from "./outliers/
  * the second, in ms.
  */
 const PAUSE_MS = { first: 10, max: 250 };
+/** The longest pause of a call that waits for a leader, which adds to a failover. In ms. */
+const LEADER_POLL_MS_MAX: Millis = 50;
 /** How often a call that is safe to repeat may lose its replica. */
 const REPEATS_MAX = 8;
 /** Isolation sheds clients, so its reason must outlast delayed peer reports and reconnects. */
@@ -430,7 +432,7 @@ export class Router {
   async #untilDecided(name: string, call: ClientCall): Promise<void> {
     for (let retries = 0; !call.isCancelled() && !this.#isDraining; retries++) {
       const { requireLeader, timeoutMs } = call.context();
-      const pauseMs = backoffMs(retries, PAUSE_MS.first, PAUSE_MS.max);
+      const pauseMs = backoffMs(retries, PAUSE_MS.first, LEADER_POLL_MS_MAX);
       // The client gets the reason before its own deadline.
       if (!requireLeader || timeoutMs <= 2 * pauseMs || !this.awaitsLeader(name, call.scope))
         return;

@@ -155,6 +155,31 @@ test("a follower's outdated put does not make the leader reject puts again", asy
   expect(time?.clockOffsetMs).toBeCloseTo(24 * HOUR_MS, -4);
 });
 
+test("a leader logs a backward jump first, although it has logged one in an earlier term", async () => {
+  const cluster = await Scenario.start();
+  const [first, other] = [cluster.leader, cluster.followers[0]];
+  const setClocks = (ms: number) => {
+    for (const machine of cluster.machines) machine.wallClockOffsetMs = ms;
+  };
+  for (const [offsetMs, next] of [
+    [-24 * HOUR_MS, other],
+    [0, first],
+  ] as const) {
+    setClocks(offsetMs);
+    await cluster.run(11_000);
+    const id = next.process?.replica?.status().memberId;
+    await cluster.operate((replica, call) => replica.transferLeadership(id, call));
+    await cluster.run(2_000);
+  }
+
+  setClocks(-24 * HOUR_MS);
+  const putTime = () => first.process?.replica?.leases.putTime();
+
+  await expect(cluster.until(() => (putTime()?.clockOffsetMs ?? 0) > HOUR_MS)).rejects.toThrow(
+    "waiting for the leader's clock",
+  );
+});
+
 test("a wall clock that was behind, and is right after a restart, expires no key early", async () => {
   const cluster = await Scenario.start({ nodes: 1 });
   const deadline = await put(cluster, "token", 40);

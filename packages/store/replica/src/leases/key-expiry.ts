@@ -35,8 +35,10 @@ export class KeyExpiry {
   #awaitedMs = Number.POSITIVE_INFINITY;
   /** The offset in the state when the task last ran. */
   #loggedOffsetMs: number | undefined;
-  /** The offset that this member has last logged. Outdated puts may have lowered it since. */
-  #ownOffsetMs = Number.NEGATIVE_INFINITY;
+  /**
+   * The last expiry that this member has logged. Outdated puts may have lowered its offset since.
+   */
+  #own: ExpireKeysOperation | undefined;
 
   constructor(deps: KeyExpiryDeps) {
     this.#deps = deps;
@@ -64,7 +66,8 @@ export class KeyExpiry {
   mustLogFirst(time: TtlTime): boolean {
     const { core, state } = this.#deps;
     const { deadlines, alarms } = state.machine;
-    const loggedMs = Math.max(deadlines.clock?.offsetMs ?? 0, this.#ownOffsetMs);
+    const ownMs = this.#own?.term === core.term ? this.#own.offsetMs : Number.NEGATIVE_INFINITY;
+    const loggedMs = Math.max(deadlines.clock?.offsetMs ?? 0, ownMs);
     if (!core.isLeader || time.offsetMs - loggedMs <= UNCERTAINTY_MS_MAX) return false;
     this.check();
     // An alarm that blocks the entry rejects the put too, and the client should see that reason.
@@ -117,7 +120,7 @@ export class KeyExpiry {
     try {
       const result = await session.propose(expiry, { deadline: clock.now() + PROPOSAL_MS });
       if (result.kind !== "expire-keys") return RETRY_MS;
-      this.#ownOffsetMs = expiry.offsetMs;
+      this.#own = expiry;
       return 0;
     } catch (failure) {
       logger.debug({ why: messageOf(failure) }, "failed to expire keys; will retry");
