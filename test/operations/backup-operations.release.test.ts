@@ -161,11 +161,13 @@ test(
     expect(masked(printed.join("\n"), now, /new-\w+/g)).toMatchSnapshot();
     expect(existsSync(data)).toBe(false);
     expect(await readFile(file)).toEqual(saved);
-    const exported = await node.run("snapshot", "export", file, `${file}.etcd`);
-    expect(exported.code).toBe(0);
-    expect(masked(exported.stderr)).toMatchInlineSnapshot(
-      `"warning: the export contains no users or roles, so etcd will accept any client: create them and enable authentication before clients can connect"`,
-    );
+    const exporting = ["snapshot", "export", file, `${file}.etcd`] as const;
+    expect(await node.run(...exporting)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("etcd would accept any client; add --allow-anonymous"),
+    });
+    expect(existsSync(`${file}.etcd`)).toBe(false);
+    expect((await node.run(...exporting, "--allow-anonymous")).code).toBe(0);
   },
 );
 
