@@ -4,7 +4,11 @@ import { descriptorShares } from "@holdfast/base/node";
 import { UniqueWrites } from "@holdfast/chaos";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
-import { memoryBytes } from "../support/resident-memory.ts";
+import {
+  COLLECTOR_FLAGS,
+  type CollectedMemory,
+  memoryAfterCollection,
+} from "../support/collected-memory.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { dial, HTTP2_BEGIN, untilClosed } from "./raw-connection.ts";
 import { baselineOf, connections, expectUnharmed } from "./unharmed-node.ts";
@@ -23,10 +27,10 @@ const SOME = Math.min(400, ALL);
 const count = process.env["TESTS"] === "release" ? ALL : SOME;
 /** Maximum memory of an idle HTTP/2 connection in the node. Measured: 22 KB. */
 const CONNECTION_BYTES_MAX = 64 * 1024;
-const SECOND_ROUND_BYTES_MAX = 100 * MEBIBYTE;
+const SECOND_ROUND_BYTES_MAX = { resident: 100 * MEBIBYTE, live: 10 * MEBIBYTE };
 const WRITES_BESIDE = 100;
 
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = sharedCluster({ nodes: 1, nodeFlags: COLLECTOR_FLAGS });
 let node: NodeProcess;
 beforeAll(() => {
   node = cluster().node("n1");
@@ -35,7 +39,7 @@ beforeAll(() => {
 test(`with ${count} idle connections, twice, the node accepts writes, and then frees their memory`, async () => {
   const baseline = baselineOf(node);
 
-  let afterFirst = Number.POSITIVE_INFINITY;
+  const afterRounds: CollectedMemory[] = [];
   for (let round = 0; round < 2; round++) {
     const idle = await idleConnections(count);
     await using writes = new UniqueWrites(`beside/${round}/`);
@@ -51,11 +55,14 @@ test(`with ${count} idle connections, twice, the node accepts writes, and then f
       within: 30_000,
       what: "the end of the idle connections",
     });
-    if (round === 0) afterFirst = memoryBytes(node);
+    // Uncollected garbage would vary by more than the limit.
+    afterRounds.push(...(await memoryAfterCollection(cluster())));
   }
 
   // The second round reuses the memory of the first.
-  expect(memoryBytes(node) - afterFirst).toBeLessThan(SECOND_ROUND_BYTES_MAX);
+  const [first, second] = afterRounds as [CollectedMemory, CollectedMemory];
+  expect(second.residentBytes - first.residentBytes).toBeLessThan(SECOND_ROUND_BYTES_MAX.resident);
+  expect(second.liveBytes - first.liveBytes).toBeLessThan(SECOND_ROUND_BYTES_MAX.live);
   await expectUnharmed(cluster(), node, baseline, 200 * MEBIBYTE + count * CONNECTION_BYTES_MAX);
 }, 300_000);
 
