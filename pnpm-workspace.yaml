@@ -35,7 +35,7 @@ publicHoistPattern:
   - vitest
   - zod
 catalog:
-  "@aws-sdk/client-s3": 3.1203.0
+  "@aws-sdk/client-s3": 3.1204.0
   "@bufbuild/protobuf": 2.17.0
   "@grpc/grpc-js": 1.14.7
   "@grpc/proto-loader": 0.8.1
