@@ -31,24 +31,36 @@ interface Contender {
   readonly turns: Turn[];
 }
 
-/** The stores of a case run at once, and take turns in each round. */
 export async function measureNode(flags: BenchFlags): Promise<readonly Row[]> {
   const others = new Set(CASES.flatMap(({ peers = [] }) => peers));
   if (flags.store?.some((name) => !HOLDFASTS.includes(name) && !others.has(name)))
     throw new UsageError(`--store takes holdfast, ${[...others].join(", ")}`);
+  const measured = await measureCases(flags, HOLDFASTS);
+  return [...measured].flatMap(([one, contenders]) => rowsOf(one, contenders));
+}
+
+/**
+ * The stores of a case run at once, and take turns in each round.
+ *
+ * @param holdfasts the builds of Holdfast that run beside the case's peers
+ */
+export async function measureCases(
+  flags: BenchFlags,
+  holdfasts: readonly string[],
+): Promise<ReadonlyMap<Case, readonly Contender[]>> {
   const rounds = Number(flags.rounds ?? 3);
   await using loads = new Loads();
-  const rows: Row[] = [];
+  const measured = new Map<Case, readonly Contender[]>();
   for (const one of selectedCases(flags.only)) {
     const startedAt = performance.now();
-    const contenders = contendersOf(one, rounds, flags);
+    const contenders = contendersOf(one, holdfasts, rounds, flags);
     await loads.prepare(one, contenders);
     for (const contender of contenders) await warmUp(loads, one, contender);
     await takeTurns(loads, one, contenders, rounds);
     show(`measured in ${Math.round((performance.now() - startedAt) / 1000)} s: ${one.title}`);
-    rows.push(...rowsOf(one, contenders));
+    measured.set(one, contenders);
   }
-  return rows;
+  return measured;
 }
 
 async function takeTurns(
@@ -92,7 +104,12 @@ function selectedCases(only: readonly string[] | undefined): readonly Case[] {
   );
 }
 
-function contendersOf(one: Case, rounds: number, flags: BenchFlags): readonly Contender[] {
+function contendersOf(
+  one: Case,
+  holdfasts: readonly string[],
+  rounds: number,
+  flags: BenchFlags,
+): readonly Contender[] {
   const seconds = Number(flags.seconds ?? one.seconds ?? TURN_SECONDS);
   const calls = one.calls ?? Math.ceil((one.coldCalls ?? 0) / rounds);
   const contender = (name: string, store: string, changes?: Partial<Workload>): Contender => ({
@@ -103,7 +120,7 @@ function contendersOf(one: Case, rounds: number, flags: BenchFlags): readonly Co
   });
   const peers = one.peers?.filter((name) => flags.store?.includes(name) ?? true) ?? [];
   return [
-    ...HOLDFASTS.map((name) => contender(name, name)),
+    ...holdfasts.map((name) => contender(name, name)),
     // No peer keeps lists in memory, so writing new keys for each turn would only take time.
     ...peers.map((name) => contender(name, name, { isFirst: false })),
     ...(one.plain ? [contender(`a plain ${one.plain}`, "holdfast", { call: one.plain })] : []),

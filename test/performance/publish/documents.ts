@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { ROOT } from "../../release/parts.ts";
 import { median } from "../report.ts";
 import { chart, factorOf } from "./chart.ts";
-import { type PublishedRow, SECTIONS } from "./sections.ts";
+import type { PublishedRow } from "./published-row.ts";
+import { SECTIONS } from "./sections.ts";
 
 /** The latest measurement of one section. */
 interface SavedRun {
@@ -24,6 +25,7 @@ export const PAGE: string = join(ROOT, "docs/reference/performance.md");
 /** Two clusters of the same store differ by about this factor. */
 export const EQUAL_FACTOR = 1.15;
 const COLUMNS = 120;
+const PEERS = { zookeeper: "ZooKeeper", nats: "NATS", valkey: "Valkey" };
 const HEAD = "| case | etcd | Holdfast | better |\n| --- | ---: | ---: | --- |";
 
 /** The saved runs by section. A section that was never measured has none. */
@@ -34,16 +36,16 @@ export async function savedRuns(): Promise<Readonly<Record<string, SavedRun>>> {
 /** Returns the text that each document must have for the saved runs, by its absolute path. */
 export async function publishedFiles(): Promise<ReadonlyMap<string, string>> {
   const saved = await savedRuns();
-  const runs = Object.entries(SECTIONS).flatMap(([name, { heading, isInReadme }]) =>
-    saved[name] === undefined ? [] : [{ heading, isInReadme, ...saved[name] }],
+  const runs = Object.entries(SECTIONS).flatMap(([name, { heading, readmeRows }]) =>
+    saved[name] === undefined ? [] : [{ heading, readmeRows, ...saved[name] }],
   );
-  const inReadme = runs.filter(({ isInReadme }) => isInReadme);
-  const highlights = inReadme.flatMap(({ rows }) => rows);
+  const inReadme = runs.filter(({ readmeRows }) => readmeRows > 0);
+  const highlights = inReadme.flatMap(({ rows, readmeRows }) => rows.slice(0, readmeRows));
   const summary = `${table(highlights, false)}\n\nMedians of ${conditionsOf(inReadme)}.`;
   const details = runs.flatMap((run) => [
     `### ${run.heading}`,
     wrap(run.about),
-    table(run.rows, true),
+    run.rows.some(({ peers }) => peers) ? peersTable(run.rows) : table(run.rows, true),
     `Commit \`${run.commit}\`: ${conditionsOf([run])}.`,
   ]);
   const bars = highlights.map((row) => ({ label: row.title, advantage: advantageOf(row) }));
@@ -62,7 +64,7 @@ function conditionsOf(runs: readonly SavedRun[]): string {
 
 function table(rows: readonly PublishedRow[], withRanges: boolean): string {
   const lines = rows.map((row) => {
-    const cells = [row.against, row.measured].map((figures) => {
+    const cells = [row.against ?? [], row.measured].map((figures) => {
       const [low, middle, high] = [Math.min(...figures), median(figures), Math.max(...figures)].map(
         (figure) => printed(figure).toLocaleString("en"),
       );
@@ -79,8 +81,21 @@ function table(rows: readonly PublishedRow[], withRanges: boolean): string {
   return [HEAD, ...lines].join("\n");
 }
 
+/** Has only the medians. A cell is empty if that store does not run the workload. */
+function peersTable(rows: readonly PublishedRow[]): string {
+  const lines = rows.map(({ title, measured, against, peers = {} }) => {
+    const all = [measured, against, ...Object.keys(PEERS).map((name) => peers[name])];
+    const cells = all.map((figures) => figures && printed(median(figures)).toLocaleString("en"));
+    return [title, ...cells];
+  });
+  const stores = ["Holdfast", "etcd", ...Object.values(PEERS)];
+  return [["workload", ...stores], ["---", ...stores.map(() => "---:")], ...lines]
+    .map((cells) => `|${cells.map((cell) => (cell ? ` ${cell} |` : " |")).join("")}`)
+    .join("\n");
+}
+
 /** Divides the medians as printed, so that a reader can check the result. */
-function advantageOf({ measured, against, unit }: PublishedRow): number {
+function advantageOf({ measured, against = [], unit }: PublishedRow): number {
   const [ours, theirs] = [printed(median(measured)), printed(median(against))];
   return unit === undefined ? ours / theirs : theirs / ours;
 }

@@ -7,7 +7,8 @@ import { git } from "../../release/parts.ts";
 import { type BenchFlags, UsageError } from "../options.ts";
 import { type Row, show } from "../report.ts";
 import { FIGURES_FILE, publishedFiles, savedRuns } from "./documents.ts";
-import { type PublishedRow, SECTIONS } from "./sections.ts";
+import type { PublishedRow } from "./published-row.ts";
+import { SECTIONS } from "./sections.ts";
 
 const ROUNDS_DEFAULT = 5;
 const KEYS_DEFAULT = 1_000_000;
@@ -53,7 +54,7 @@ export async function publish(given: BenchFlags): Promise<readonly Row[]> {
   return all;
 }
 
-function toSaved({ title, unit, measured, against, failed }: PublishedRow): PublishedRow {
+function toSaved({ title, unit, measured, against, peers, failed }: PublishedRow): PublishedRow {
   if (failed?.measured || failed?.against)
     throw new Error(`requests failed in "${title}", so it has no winner: repeat the section`);
   const rounded = (figures: readonly number[]) => {
@@ -61,5 +62,12 @@ function toSaved({ title, unit, measured, against, failed }: PublishedRow): Publ
       throw new Error(`"${title}" lacks a figure in [${figures}]: repeat the section`);
     return figures.map((one) => Number(one.toPrecision(6)));
   };
-  return { title, unit, measured: rounded(measured), against: rounded(against) };
+  return {
+    title,
+    unit,
+    measured: rounded(measured),
+    ...(against && { against: rounded(against) }),
+    peers:
+      peers && Object.fromEntries(Object.entries(peers).map(([name, all]) => [name, rounded(all)])),
+  };
 }

@@ -13,13 +13,8 @@ import { goProgram, THIS_CHECKOUT } from "../load-process.ts";
 import { measure, residentMiB } from "../measure.ts";
 import type { Row } from "../report.ts";
 import { WARM_UP_SECONDS } from "../store.ts";
-
-/** A row of a published table. */
-export interface PublishedRow extends Row {
-  readonly against: readonly number[];
-  /** Less is better in a row with a unit. A row without one is a rate, where more is better. */
-  readonly unit?: string | undefined;
-}
+import { measureNodePeers } from "./node-peers.ts";
+import type { PublishedRow } from "./published-row.ts";
 
 interface Sizes {
   readonly rounds: number;
@@ -31,7 +26,8 @@ interface Sizes {
 
 interface Section {
   readonly heading: string;
-  readonly isInReadme: boolean;
+  /** The README repeats this many rows from the top. */
+  readonly readmeRows: number;
   /** The default of `--seconds`. */
   readonly seconds: number;
   /** Describes the workload. It is saved with the figures, so it stays true if the code changes. */
@@ -51,7 +47,7 @@ const FEW_OBJECTS = { keys: 3000, objectBytes: 2048 };
 export const SECTIONS: Readonly<Record<string, Section>> = {
   failover: {
     heading: "Failover",
-    isInReadme: true,
+    readmeRows: 1,
     seconds: 5,
     about: () =>
       `The time from the leader's crash until a put succeeds, with default timeouts. Each round is the median of ${KILLS_PER_ROUND} crashes.`,
@@ -60,7 +56,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   },
   gray: {
     heading: "A slow leader",
-    isInReadme: true,
+    readmeRows: 1,
     seconds: 10,
     about: ({ seconds }) =>
       `Each packet to or from the leader is delayed by 50 ms. A client of the other two members sends 20 puts and 20 gets per second. Its p99 covers ${seconds} s, starting 10 s after the fault begins; until Holdfast has moved leadership, its requests are slow too.`,
@@ -68,7 +64,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   },
   throughput: {
     heading: "Throughput",
-    isInReadme: true,
+    readmeRows: 2,
     seconds: 5,
     about: () => "Values have 256 bytes, and the members use no TLS.",
     measure: (sizes) =>
@@ -79,7 +75,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   },
   light: {
     heading: "Light load",
-    isInReadme: true,
+    readmeRows: 4,
     seconds: 15,
     about: ({ seconds }) =>
       `The members use mutual TLS, and store 6 MB. The workload is 20 puts and 40 linearizable gets per second, with 60 sessions and five watches, for ${seconds} s after a ${STEADY_WARM_UP_SECONDS} s warm-up. RSS is read at its end. The locks follow without a warm-up of their own.`,
@@ -87,15 +83,15 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   },
   large: {
     heading: "A large store",
-    isInReadme: true,
+    readmeRows: 3,
     seconds: 2,
     about: ({ keys }) =>
-      `The members store ${keys.toLocaleString("en")} values of 2 KiB, and use no TLS. All rounds share one cluster, so RSS is read only once, after the load; etcd's includes its mapped file. A wiped follower is replaced beside 50 puts/s, and is timed from its start until it is ready. A replacement that takes over a minute is not repeated.`,
+      `The members store ${keys.toLocaleString("en")} values of 2 KiB, and use no TLS. All rounds share one cluster, so the load, the snapshot and the restore run only once. RSS is read after the load; etcd's includes its mapped file. A wiped follower is replaced beside 50 puts/s, and is timed from its start until it is ready. A replacement that takes over a minute is not repeated.`,
     measure: measureLargeStore,
   },
   workloads: {
     heading: "Other workloads",
-    isInReadme: false,
+    readmeRows: 0,
     seconds: 5,
     about: () =>
       "The members use no TLS. In the row for Holdfast's SDK, etcd still gets its load from the Go client.",
@@ -112,7 +108,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   },
   distant: {
     heading: "Distant members",
-    isInReadme: false,
+    readmeRows: 0,
     seconds: 5,
     about: () =>
       "The round-trip time between any two members is 60 ms. They use mutual TLS, and get random bytes without a warm-up.",
@@ -123,6 +119,15 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
         "go:mutex:16": ["lock handovers/s among 16 sessions"],
         "go:get:128": ["linearizable gets/s, 128 in flight"],
       }),
+  },
+  node: {
+    heading: "Other stores, from Node.js",
+    readmeRows: 2,
+    // Each case has its own length.
+    seconds: 0,
+    about: () =>
+      "Each store has three replicas, and gets its load from its usual Node client. The cells are calls per second. In a purchase, each of 64 callers takes one item from a stock and writes an order; with a hot key, all buy the same item.",
+    measure: ({ rounds }) => measureNodePeers(rounds),
   },
 };
 
@@ -206,6 +211,10 @@ async function measureLargeStore({
     ["rss", "RSS per member", "MiB"],
     ["restart", "restart after `kill -9`", "s"],
     ["replace", "replace a member", "s"],
+    ["p99During", "p99 of puts during a replacement", "ms"],
+    ["load", "load in transactions of 100 puts", "s"],
+    ["save", "`etcdctl snapshot save`", "s"],
+    ["restore", "restore one member until it serves", "s"],
   ] as const;
   const only = lines.map(([name]) => name);
   const options = { only, keys, rounds, baselineSeconds: seconds, tls: false };
