@@ -27,7 +27,7 @@ export async function measureNodePeers(rounds: number): Promise<readonly Publish
   const measured = [...(await measureCases(flags, ["holdfast"]))];
   return Object.entries(TITLES).map(([name, title]) => {
     const [, contenders = []] = measured.find(([one]) => one.name === name) ?? [];
-    const rates = contenders.map(({ store, turns }): [string, readonly number[]] => {
+    const rates = contenders.map(({ name: store, turns }): [string, readonly number[]] => {
       if (turns.some(({ failed }) => failed > 0))
         throw new Error(`calls of ${store} failed in "${title}": repeat the section`);
       return [store, turns.map(({ rate }) => rate)];

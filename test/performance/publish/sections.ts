@@ -86,7 +86,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     readmeRows: 3,
     seconds: 2,
     about: ({ keys }) =>
-      `The members store ${keys.toLocaleString("en")} values of 2 KiB, and use no TLS. All rounds share one cluster, so the load, the snapshot and the restore run only once. RSS is read after the load; etcd's includes its mapped file. A wiped follower is replaced beside 50 puts/s, and is timed from its start until it is ready. A replacement that takes over a minute is not repeated.`,
+      `The members store ${keys.toLocaleString("en")} values of 2 KiB that are half random, and use no TLS. All rounds share one cluster, so the load, the snapshot and the restore run only once. RSS is read after the load; etcd's includes its mapped file. A wiped follower is replaced beside 50 puts/s, and is timed from its start until it is ready; the p99 covers the puts of all rounds. A replacement that takes over a minute is not repeated.`,
     measure: measureLargeStore,
   },
   workloads: {
