@@ -1,4 +1,4 @@
-// Programs written for the newest release, with the packages of this build.
+// Programs written for the previous release, with the packages of this build.
 import { execFile } from "node:child_process";
 import { copyFile, cp, mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,9 +10,8 @@ import { cached } from "../../support/cache.ts";
 import { compile, install, pack } from "../../support/packed.ts";
 import { isInstalled, requireTool } from "../../support/require-tool.ts";
 import { sharedCluster } from "../../support/shared-cluster.ts";
-import { RELEASES, toolNameOf } from "./releases.ts";
+import { PREVIOUS_RELEASE as RELEASE, toolNameOf } from "./releases.ts";
 
-const [RELEASE] = RELEASES;
 const TOOL = toolNameOf(RELEASE);
 /** The release's own repository, after its build. */
 const CHECKOUT = cached(TOOL);

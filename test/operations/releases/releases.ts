@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { OLDEST_LEVEL } from "@holdfast/base";
 import { cached } from "../../support/cache.ts";
 
 /** A published version, whose snapshot files and backups must stay restorable. */
@@ -14,6 +15,7 @@ export interface Release {
 
 /** The newest release is the first. Each has a fixture, which `write-fixture.ts` creates. */
 export const RELEASES: readonly [Release, ...Release[]] = [
+  { version: "0.6.0", commit: "ba747285c3417765688d10acce99522e4e1afe2f", level: 6 },
   { version: "0.5.0", commit: "7621780493d17fe9f541dcdd57d1bb0cc1856eb9", level: 5 },
   { version: "0.4.0", commit: "81e4ab6374e30c0b52782627b27c07e7c8fcc0ba", level: 4 },
   { version: "0.3.0", commit: "7cbe55ca2e0bc5143133602951f943a9d56e14e6", level: 3 },
@@ -21,8 +23,8 @@ export const RELEASES: readonly [Release, ...Release[]] = [
   { version: "0.1.0", commit: "366476d9b3ea77dd1f9eaf4a28efc96a5aae650b", level: 1 },
 ];
 
-/** The only release whose nodes work with those of this build (decision 20). */
-export const PREVIOUS_RELEASE: Release = RELEASES[0];
+/** The oldest release whose nodes work with those of this build (decision 20). */
+export const PREVIOUS_RELEASE = RELEASES.find(({ level }) => level === OLDEST_LEVEL) as Release;
 
 /** The two builds before version 0.1.0, whose data `backup restore-cluster` converts. */
 export const DEVELOPMENT_BUILDS: readonly Release[] = [
