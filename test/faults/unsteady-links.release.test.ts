@@ -56,24 +56,6 @@ test("a follower whose links are cut and restored repeatedly causes no election,
   await load.check({ atLeast: 300 });
 });
 
-test("a leader whose links are cut and restored repeatedly is replaced once, and writes continue", async () => {
-  const { cluster, network } = setup();
-  await using load = await CheckedLoad.begin("flapping leader", cluster);
-  const { leader, follower, other } = await roles(cluster);
-  const before = await latestTerm(cluster);
-  const since = performance.now();
-
-  await flap({ cluster, network }, cut(leader.id, follower.id, other.id));
-
-  await load.writes.untilMore(50);
-  const gapMs = longestGapMs(load.writes, since, performance.now());
-  const terms = (await latestTerm(cluster)) - before;
-  show("flapping leader", { gapMs, terms });
-  expect(gapMs).toBeLessThan(ELECTION_GAP_MS_MAX);
-  expect(terms).toBeLessThanOrEqual(2);
-  await load.check({ atLeast: 300 });
-});
-
 test("a follower that loses 30 % of its packets causes no election, and writes continue", async () => {
   const { cluster, network } = setup();
   await using load = await CheckedLoad.begin("lossy follower", cluster);
@@ -113,6 +95,26 @@ test("a follower with too little bandwidth causes no election, and writes contin
   expect(gapMs).toBeLessThan(GAP_MS_MAX);
   expect(await latestTerm(cluster)).toBe(before);
   expect(await cluster.leader()).toBe(leader);
+  await load.check({ atLeast: 300 });
+});
+
+// The tests share a cluster. This fault can get the leader marked as degraded a few seconds later,
+// so it must follow the tests that expect the leader to stay.
+test("a leader whose links are cut and restored repeatedly is replaced once, and writes continue", async () => {
+  const { cluster, network } = setup();
+  await using load = await CheckedLoad.begin("flapping leader", cluster);
+  const { leader, follower, other } = await roles(cluster);
+  const before = await latestTerm(cluster);
+  const since = performance.now();
+
+  await flap({ cluster, network }, cut(leader.id, follower.id, other.id));
+
+  await load.writes.untilMore(50);
+  const gapMs = longestGapMs(load.writes, since, performance.now());
+  const terms = (await latestTerm(cluster)) - before;
+  show("flapping leader", { gapMs, terms });
+  expect(gapMs).toBeLessThan(ELECTION_GAP_MS_MAX);
+  expect(terms).toBeLessThanOrEqual(2);
   await load.check({ atLeast: 300 });
 });
 
