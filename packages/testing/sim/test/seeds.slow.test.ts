@@ -11,7 +11,7 @@ import { settle } from "./settle.ts";
 
 const IS_RELEASE = process.env["TESTS"] === "release";
 /** Only the seeds of the release run reach all situations. */
-const SEEDS = IS_RELEASE ? 140 : 30;
+const SEEDS = IS_RELEASE ? 250 : 30;
 const FAULTS_MS = 20_000;
 
 test(`${SEEDS} seeds violate no invariant`, async () => {
