@@ -32,7 +32,10 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests need root, namespaces and Debian's packages. Podman cannot store images on an overlay.
     container:
-      { image: "node:26-bookworm", options: --privileged --init --cgroupns=host, volumes: [/tmp] }
+      # Only Debian 13 has a Wine that runs Node.js 26.
+      image: ${{ matrix.part == 'platforms' && 'node:26-trixie' || 'node:26-bookworm' }}
+      options: --privileged --init --cgroupns=host
+      volumes: [/tmp]
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5

@@ -25,8 +25,7 @@ let wine: Wine | undefined;
 beforeAll(async () => {
   directory = await temporaryDirectory();
   archive = (await pack(directory.path)).holdfast;
-  if (isInstalled("wine") && isInstalled("mingw"))
-    wine = await Wine.create(join(directory.path, "wine"));
+  if (isInstalled("wine")) wine = await Wine.create(join(directory.path, "wine"));
 });
 
 afterAll(async () => {
@@ -69,7 +68,7 @@ describe.for(RUNTIMES)("$name", ({ name, os, packages, program }) => {
     ["holdfast/testing partitions, heals, kills and stops nodes", "testing"],
     ["up serves the SDK over TLS through a killed leader, and stops cleanly", "up"],
   ] as const)("%s", async ([, check], context) => {
-    if (program === undefined) requireWine(context);
+    if (program === undefined) requireTool("wine", context);
     const runtime =
       program === undefined ? ["wine", wine?.node ?? ""] : [join(cwd, "node_modules", program)];
     const flags = name.startsWith("Deno") ? ["run", "--allow-all"] : [];
@@ -100,7 +99,7 @@ test("Bun 1.3 is rejected with a clear message", async () => {
 test("on Windows, the repository builds and passes four-uses.test.ts", {
   timeout: 1_200_000,
 }, async (context) => {
-  requireWine(context);
+  requireTool("wine", context);
   const cwd = join(directory.path, "a checkout");
   await mkdir(cwd);
   await run("sh", ["-ec", 'git archive HEAD | tar -x -C "$0"', cwd], { cwd: ROOT });
@@ -123,10 +122,6 @@ test("on Windows, the repository builds and passes four-uses.test.ts", {
   expect(output).toMatch(/^4 passed, 0 failed/m);
   expect(code).toBe(0);
 });
-
-function requireWine(context: Parameters<typeof requireTool>[1]): void {
-  for (const tool of ["wine", "mingw"]) requireTool(tool, context);
-}
 
 async function createProject(
   name: string,

@@ -265,7 +265,7 @@ export const CONTINUOUS: readonly Part[] = [
   {
     name: "platforms",
     files: ["test/platforms/*"],
-    tools: ["wine", "mingw"],
+    tools: ["wine"],
     setupSeconds: 180,
     watches: /node\/platform\.ts/,
   },

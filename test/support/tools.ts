@@ -85,8 +85,12 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   "systemd-notify": debian("systemd-notify", "systemd"),
   zsh: debian("zsh"),
   fish: debian("fish"),
-  wine: debian("wine", "wine", "wine64"),
-  mingw: debian("x86_64-w64-mingw32-ld", "binutils-mingw-w64-x86-64"),
+  // Node.js 26 crashes at its start under Debian 12's Wine 8.
+  wine: {
+    probe: ["sh", "-c", "wine --version | grep -E '^wine-[0-9]{2}'"],
+    debian: ["wine", "wine64"],
+    needs: "Wine 10 or later, as in Debian 13",
+  },
   chromium: debian("chromium"),
   promtool: debian("promtool", "prometheus"),
   podman: debian(
