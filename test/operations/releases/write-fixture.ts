@@ -11,6 +11,7 @@ import { holdfast } from "../../support/run-command.ts";
 import { untilArchived } from "../backed-up-node.ts";
 import { FIXTURE, fixturePath, KEYSPACE, keysOf } from "./fixture.ts";
 import { commandOf, RELEASES, toolNameOf } from "./releases.ts";
+import { writeSixthLevel } from "./sixth-level-writes.ts";
 
 const DAY_MS = 86_400_000;
 /** The lease and the key with a TTL must outlive the fixture. */
@@ -80,6 +81,7 @@ async function write(client: Holdfast, place: string) {
     await store.put(`${place}/deleted`, "gone");
     await store.delete(`${place}/deleted`);
     await store.put("changed", place);
+    await writeSixthLevel(store, place);
     return (await store.put(`${place}/small`, name)).revision;
   };
   return { default: await writeTo("default"), [KEYSPACE]: await writeTo(KEYSPACE) };

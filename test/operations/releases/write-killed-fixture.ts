@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import { cp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { connect } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import type { Etcd3 } from "etcd3";
 import { installTools } from "../../support/install-tools.ts";
@@ -21,6 +22,7 @@ import {
   SHOPPER,
 } from "./killed-fixture.ts";
 import { commandOf, DEVELOPMENT_BUILDS, RELEASES, type Release, toolNameOf } from "./releases.ts";
+import { writeSixthLevel } from "./sixth-level-writes.ts";
 
 /** The leases must outlive the fixture. */
 const TTL = 100 * 365 * 86_400;
@@ -174,6 +176,12 @@ class OldCluster {
       await eventually(() => this.#with(user, (client) => client.get("any").exec()));
       await this.#with(user, (client) => writeRound(client, `${round} of ${user.username}`));
     }
+    if (this.#release.level < 6) return;
+    await using store = await connect(this.endpoints, {
+      user: ROOT.username,
+      password: ROOT.password,
+    });
+    await writeSixthLevel(store, round);
   }
 
   async #with<Result>(
