@@ -3,7 +3,7 @@ import type { Holdfast } from "@holdfast/client";
 
 /**
  * Writes a bounded addition, an append and a numeric comparison. A later build must replay the
- * refused ones with the same outcome too.
+ * rejected ones with the same outcome too.
  */
 export async function writeSixthLevel(store: Holdfast, name: string): Promise<void> {
   const stock = `${name}/stock`;
