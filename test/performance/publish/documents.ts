@@ -81,7 +81,7 @@ function table(rows: readonly PublishedRow[], withRanges: boolean): string {
   return [HEAD, ...lines].join("\n");
 }
 
-/** Has only the medians. A cell is empty if that store does not run the workload. */
+/** Formats the medians of all stores. A cell is empty if that store does not run the workload. */
 function peersTable(rows: readonly PublishedRow[]): string {
   const lines = rows.map(({ title, measured, against, peers = {} }) => {
     const all = [measured, against, ...Object.keys(PEERS).map((name) => peers[name])];

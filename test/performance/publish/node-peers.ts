@@ -2,7 +2,7 @@
 import { measureCases } from "../node/measure-node.ts";
 import type { PublishedRow } from "./published-row.ts";
 
-/** By the names of the cases in the benchmark `node`. Each figure is in calls per second. */
+/** Row titles, keyed by case name in the `node` benchmark. All figures are calls per second. */
 const TITLES: Readonly<Record<string, string>> = {
   hot: "hot key: purchases/s, one Node client",
   "hot-4": "hot key: purchases/s, four Node clients",
