@@ -12,7 +12,7 @@ export async function writeSixthLevel(store: Holdfast, name: string): Promise<vo
     tx.add(stock, -25, { min: 0 });
     tx.append(`${name}/orders/`, "25 items");
   });
-  await rejects(store.add(stock, -25, { min: 0 }));
+  await rejects(store.add(stock, -25, { min: 0 }), { code: "OUT_OF_BOUNDS" });
   // As text, "5" would be greater than "29".
   for (const value of [29, 4]) {
     const { succeeded } = await store.txn({
