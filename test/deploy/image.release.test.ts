@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { connect } from "@holdfast/client";
 import { expect, onTestFinished, test } from "vitest";
 import { EtcdMembers } from "../cli/etcd/etcd-members.ts";
+import { etcdctl } from "../etcd/etcd-tools.ts";
 import { openBrowser, openConsole } from "../operations/open-browser.ts";
 import { holdfast } from "../support/run-command.ts";
 import { ROOT, run, VERSION, WITHIN_MS } from "./tools.ts";
@@ -41,9 +42,11 @@ test("image: one durable node serves the host, also through another port", async
       await store.put("port", `${port}`);
       expect(await store.get("port")).toMatchObject({ version: earlierRuns + 1 });
     }
-    expect(
-      await run(`etcdctl --endpoints ${client} --dial-timeout 30s --command-timeout 30s get port`),
-    ).toBe(`port\n${port}`);
+    const get = ["--dial-timeout=30s", "--command-timeout=30s", "get", "port"];
+    expect(await etcdctl({ endpoints: [client] }, get)).toMatchObject({
+      code: 0,
+      stdout: `port\n${port}\n`,
+    });
     expect(await status(client)).toContain("HEALTHY");
     const page = await openConsole(browser, { client, path: "overview" }, errors);
     await page.getByRole("heading", { name: /^Healthy/ }).waitFor();

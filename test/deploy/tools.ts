@@ -26,7 +26,11 @@ export function runWithInput(
   return new Promise((resolve, reject) => {
     execFile(program, [...args, ...more], { maxBuffer: 2 ** 26 }, (failure, stdout, stderr) => {
       if (failure === null) resolve(stdout.trim());
-      else reject(new Error(`${line} has failed\n${stdout}${stderr}`));
+      else {
+        // A program that is missing or was killed prints nothing.
+        const cause = failure.code ?? failure.signal;
+        reject(new Error(`${line} has failed with ${cause}\n${stdout}${stderr}`));
+      }
     })
       .stdin?.on("error", () => undefined)
       .end(input);
