@@ -42,7 +42,7 @@ test("image: one durable node serves the host, also through another port", async
       await store.put("port", `${port}`);
       expect(await store.get("port")).toMatchObject({ version: earlierRuns + 1 });
     }
-    const get = ["--dial-timeout=30s", "--command-timeout=30s", "get", "port"];
+    const get = ["--dial-timeout=10s", "--command-timeout=10s", "get", "port"];
     expect(await etcdctl({ endpoints: [client] }, get)).toMatchObject({
       code: 0,
       stdout: `port\n${port}\n`,

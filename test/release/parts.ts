@@ -30,7 +30,7 @@ const ETCD = ["etcd", "etcdctl"];
 const KERNEL = ["netns", "iptables", "faketime"];
 const KUBERNETES = ["podman", "netns", "iptables"];
 const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.5.0"];
-const SUITES = ["pinned-etcd", "netns", "curl"];
+const SUITES = ["go", "pinned-etcd", "netns", "curl"];
 const CLUSTER = /^packages\/(raft|transport|store\/(replica|replica-host|keyspaces))\//;
 
 /**
@@ -95,7 +95,7 @@ export const GATE: readonly Part[] = [
       "test/faults/{full-disk,older-copy,scrub,wiped-majority}.*",
       "test/operations/{grow-and-shrink,recover}.*",
     ],
-    tools: [...ETCD, ...KERNEL],
+    tools: [...ETCD, ...KERNEL, "curl"],
     watches: /^packages\/(storage|store\/(replica|replica-host))\//,
     estimatedMinutes: 7,
   },
@@ -217,7 +217,7 @@ export const CONTINUOUS: readonly Part[] = [
   {
     name: "guides",
     files: ["test/operations/{backup-guides,guides}.*", "test/clients/redis-guide/*"],
-    tools: ETCD,
+    tools: [...ETCD, "curl"],
     watches: /^docs\/guides\//,
   },
 
