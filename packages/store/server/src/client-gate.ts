@@ -8,7 +8,7 @@ import type { AuthChange } from "@holdfast/protocol/commands";
 import { NoLeaderError } from "@holdfast/replica";
 import type { Node } from "@holdfast/replica-host";
 import { PASSWORD_BYTES_MAX, SECRET_BYTES } from "./grpc/handlers/auth-handlers.ts";
-import { unservedStatus } from "./keyspaces/routed-call.ts";
+import { unservedStatus } from "./routing/routed-call.ts";
 
 export interface GateOptions {
   /** See {@link import("@holdfast/config").needsUsers}. Default: false. */

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { EVENTS, SUBSCRIBE } from "../src/events/event-exchange.ts";
 import { EVENT } from "../src/events/event-log.ts";
-import { NOT_HERE, type Origin, originOf } from "../src/keyspaces/forwarded-headers.ts";
-import { TOKEN_KEY } from "../src/keyspaces/token-key.ts";
+import { NOT_HERE, type Origin, originOf } from "../src/routing/forwarded-headers.ts";
+import { TOKEN_KEY } from "../src/routing/token-key.ts";
 
 test("the names and fields of the notifications between nodes never change", async () => {
   // Version 0.5.0 has added two optional fields.

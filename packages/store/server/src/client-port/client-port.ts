@@ -59,7 +59,7 @@ interface ByteCounts {
 }
 
 export interface ClientPortDeps {
-  /** {@link import("../keyspaces/keyspace-dispatch.ts").KeyspaceDispatch} has their handlers. */
+  /** {@link import("../routing/keyspace-dispatch.ts").KeyspaceDispatch} has their handlers. */
   readonly methods: ServedMethods;
   readonly overload: Overload;
   /** How long a new gRPC connection waits for the server's preface, in ms. Default: 0. */

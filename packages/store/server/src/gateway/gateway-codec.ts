@@ -4,9 +4,9 @@ import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import type { JsonMethod } from "@holdfast/protocol/json";
 import { quotesInput } from "../decoder-texts.ts";
 import { encodeTooManyParts, MESSAGES_MAX } from "../grpc/bounded-requests.ts";
-import { KEYSPACE_HEADER } from "../keyspaces/routed-call.ts";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import { SLICES } from "../requests/shared-slices.ts";
+import { KEYSPACE_HEADER } from "../routing/routed-call.ts";
 import { SHORT_JSON_LENGTH_MAX } from "./json-sequence.ts";
 
 /**

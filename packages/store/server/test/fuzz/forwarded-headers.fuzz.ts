@@ -1,7 +1,7 @@
 import { ok } from "node:assert";
 import { Metadata } from "@grpc/grpc-js";
 import { type FuzzTarget, mutateBytes } from "@holdfast/base/fuzz";
-import { originOf } from "../../src/keyspaces/forwarded-headers.ts";
+import { originOf } from "../../src/routing/forwarded-headers.ts";
 
 const VALID = Buffer.from(
   '{"keyspace":"shop","id":7,"peer":"10.0.0.1:4000","certificateName":"alice","takesParts":true}',

@@ -3,7 +3,7 @@ import type { ServiceDefinition } from "@grpc/grpc-js";
 import { type FuzzTarget, mutateBytes } from "@holdfast/base/fuzz";
 import { CLIENT_DEFINITION, responseRevision } from "@holdfast/protocol";
 import { encodeResults } from "@holdfast/protocol/commands";
-import { sessionRevision } from "../../src/keyspaces/session-revision.ts";
+import { sessionRevision } from "../../src/routing/session-revision.ts";
 
 const REVISION = 2 ** 40 + 5;
 

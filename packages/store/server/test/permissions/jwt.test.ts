@@ -7,8 +7,8 @@ import { type LogFields, silentLogger } from "@holdfast/base";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { type JWTPayload, SignJWT } from "jose";
 import { expect, onTestFinished, test } from "vitest";
-import { clientAt } from "../keyspaces/four-nodes.ts";
 import { bytes, openEdge } from "../open-edge.ts";
+import { clientAt } from "../routing/four-nodes.ts";
 
 interface Pair {
   readonly publicKey: KeyObject;
