@@ -72,7 +72,7 @@ const OTEL_API = "@opentelemetry/api";
 const applicationsTraces = {
   name: "applications-traces",
   transform(code, id) {
-    if (!withSlashes(id).endsWith("/client/dist/call-spans.js")) return undefined;
+    if (!withSlashes(id).endsWith("/client/dist/node/call-spans.js")) return undefined;
     const load = `(() => { try { return ${HIDDEN_REQUIRE}("${OTEL_API}"); } catch { return bundled; } })()`;
     const changed = code.replace(
       new RegExp(`^import (\\{[^}]*\\}) from "${OTEL_API}";`, "m"),

@@ -1,8 +1,8 @@
 // Checks that packages import only lower packages, and that package.json and tsconfig.json list
 // exactly the imported ones. Also checks that each package has a short README, a source file
-// for each entry point, and its tests in the right place.
+// for each entry point, and its tests in the right place, and that the SDK's folders form layers.
 import { existsSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, posix } from "node:path";
 import { importsOf, packageDirectories, readJson, root, sourceFiles } from "../source-files.mjs";
 
 // The packages from the lowest to the highest, and what the source of each may import.
@@ -98,6 +98,24 @@ const MAY_IMPORT = {
   holdfast: ["client", "embedded", "testkit"],
 };
 
+// The SDK's folders from the lowest layer to the highest. A folder may import only lower layers.
+const SDK = "packages/client/src";
+const SDK_LAYERS = [
+  ["core/base"],
+  ["core/calls"],
+  ["core/cluster", "core/functions"],
+  ["core/connection"],
+  ["core/keys"],
+  ["core/watches"],
+  ["core/leases"],
+  ["core/transactions"],
+  ["core/locks", "core/collections"],
+  ["core"],
+  ["node"],
+  ["grpc"],
+  ["."],
+];
+
 // Only tests and the simulator may import these: disks that lose data, fuzzing, and sample
 // commands.
 const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz", "@holdfast/protocol/samples"];
@@ -167,11 +185,28 @@ for (const name of CORE) {
       problems.push(`the core package ${name} must not depend on ${directories.get(one)}`);
 }
 
+problems.push(...sourceFiles(SDK).flatMap(sdkProblems));
+
 if (problems.length > 0) {
   console.error(`check-layers: ${problems.length} problems\n  ${problems.join("\n  ")}`);
   process.exit(1);
 }
 console.log(`check-layers: ${rows.length} packages import only lower ones`);
+
+/** Imports of types count too. Tests may import any layer. */
+function sdkProblems(path) {
+  if (path.endsWith(".test.ts")) return [];
+  const folder = posix.dirname(posix.relative(SDK, path));
+  const layerOf = (name) => SDK_LAYERS.findIndex((layer) => layer.includes(name));
+  if (layerOf(folder) < 0) return [`${path}: ${folder} has no layer in SDK_LAYERS`];
+  const code = readFileSync(join(root, path), "utf8");
+  return Array.from(code.matchAll(/\b(?:from|import)\b[\s(]*"(\.[^"]+)"/g), ([, target]) => target)
+    .filter((target) => {
+      const imported = posix.dirname(posix.join(folder, target));
+      return imported !== folder && layerOf(imported) >= layerOf(folder);
+    })
+    .map((target) => `${path} must not import ${target}, which is not in a lower layer`);
+}
 
 /** The packages that a package depends on, directly or not. Excludes development dependencies. */
 function dependenciesOf(name) {

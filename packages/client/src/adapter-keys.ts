@@ -1,6 +1,6 @@
-import { exactText } from "./core/keys/entry.ts";
-import type { Namespace } from "./core/keys/namespace.ts";
-import type { Lifetime } from "./core/keys/operations.ts";
+import { exactText } from "./core/calls/entry.ts";
+import type { Lifetime } from "./core/calls/operations.ts";
+import type { Namespace } from "./core/namespace.ts";
 
 /**
  * The keys of one name. Slashes are escaped, so that the name `a` contains neither `ab` nor `a/b`.

@@ -9,6 +9,9 @@ export type {
   Revision,
 } from "@holdfast/protocol/runtime";
 export type { ConnectOptions } from "./connect.ts";
+export { CLIENT_LIMITS, type ClientLimits } from "./core/base/client-limits.ts";
+export type { ErrorCode } from "./core/base/error-codes.ts";
+export { RequestError } from "./core/base/request-error.ts";
 export type {
   AddOptions,
   AppendOptions,
@@ -21,11 +24,32 @@ export type {
   PutOptions,
   RangeOptions,
   ReadOptions,
-} from "./core/call-options.ts";
-export type { ClaimOptions, LockOptions } from "./core/claims/claim.ts";
-export { Leadership } from "./core/claims/election.ts";
-export { Lock } from "./core/claims/lock.ts";
-export { CLIENT_LIMITS, type ClientLimits } from "./core/client-limits.ts";
+} from "./core/calls/call-options.ts";
+export { Entry } from "./core/calls/entry.ts";
+export type { BytesLike, DeleteSelector, KeySelector } from "./core/calls/key-selector.ts";
+export type {
+  AddResponse,
+  AppendResponse,
+  CompactResponse,
+  DeleteResponse,
+  PutIfAbsentResponse,
+  PutResponse,
+  RangeResponse,
+  TxnBranchResponse,
+  TxnResponse,
+} from "./core/calls/operation-response.ts";
+export type {
+  AddSettings,
+  AppendSettings,
+  Comparison,
+  Lifetime,
+  PutSettings,
+  RangeSelection,
+  TxnRequest,
+  TxnRequestOperation,
+} from "./core/calls/operations.ts";
+export { OutOfBoundsError } from "./core/calls/out-of-bounds-error.ts";
+export type { TypedTxnRequest, TypedTxnResponse } from "./core/calls/typed-txn.ts";
 export type {
   DegradedNodeReport,
   EndpointStatus,
@@ -52,43 +76,18 @@ export type {
 } from "./core/collections/record-format.ts";
 export { TransactionCollection } from "./core/collections/transaction-collection.ts";
 export type { Update } from "./core/collections/value-codec.ts";
-export type { ErrorCode } from "./core/error-codes.ts";
+export type { AccessOptions, ClientTls, LoginOptions } from "./core/connection/access-options.ts";
+export type { BreakerState, NodeResilience, Resilience } from "./core/connection/resilience.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
-export { Entry } from "./core/keys/entry.ts";
-export type { BytesLike, DeleteSelector, KeySelector } from "./core/keys/key-selector.ts";
-export { type Holder, type LeadOptions, Namespace } from "./core/keys/namespace.ts";
-export type {
-  AddResponse,
-  AppendResponse,
-  CompactResponse,
-  DeleteResponse,
-  PutIfAbsentResponse,
-  PutResponse,
-  RangeResponse,
-  TxnBranchResponse,
-  TxnResponse,
-} from "./core/keys/operation-response.ts";
-export type {
-  AddSettings,
-  AppendSettings,
-  Comparison,
-  Lifetime,
-  PutSettings,
-  RangeSelection,
-  TxnRequest,
-  TxnRequestOperation,
-} from "./core/keys/operations.ts";
-export { OutOfBoundsError } from "./core/keys/out-of-bounds-error.ts";
 export type { Page, PageOptions } from "./core/keys/page.ts";
-export type { TypedTxnRequest, TypedTxnResponse } from "./core/keys/typed-txn.ts";
-export { Lease, type LeaseOptions } from "./core/lease.ts";
-export { RequestError } from "./core/request-error.ts";
-export type { BreakerState, NodeResilience, Resilience } from "./core/resilience/resilience.ts";
+export { Lease, type LeaseOptions } from "./core/leases/lease.ts";
+export type { ClaimOptions, LockOptions } from "./core/locks/claim.ts";
+export { Leadership } from "./core/locks/election.ts";
+export { Lock } from "./core/locks/lock.ts";
+export { type Holder, type LeadOptions, Namespace } from "./core/namespace.ts";
+export { Transaction } from "./core/transaction.ts";
 export type { TransactionOptions } from "./core/transactions/run-transaction.ts";
-export { Transaction } from "./core/transactions/transaction.ts";
-export { Change, type ChangeFields } from "./core/watch/change.ts";
-export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";
-export { CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
-export type { LoginOptions } from "./grpc/login.ts";
-export type { AccessOptions, ClientTls } from "./grpc/node-access.ts";
-export type { ClientOptions } from "./start-client.ts";
+export { Change, type ChangeFields } from "./core/watches/change.ts";
+export { Mirror, type MirrorOptions } from "./core/watches/mirror.ts";
+export { CompactedError, Watch, type WatchOptions } from "./core/watches/watch.ts";
+export type { ClientOptions } from "./node/start-client.ts";

@@ -1,14 +1,10 @@
 import { SystemClock } from "@holdfast/protocol/runtime";
+import { checkFields } from "./core/base/fields.ts";
 import { ClusterAdmin } from "./core/cluster/cluster-admin.ts";
-import { checkFields } from "./core/fields.ts";
+import type { AccessOptions } from "./core/connection/access-options.ts";
 import { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 import { GrpcKeyspaces } from "./grpc/grpc-keyspaces.ts";
-import {
-  ACCESS_FIELDS,
-  type AccessOptions,
-  NodeAccess,
-  readConnectionString,
-} from "./grpc/node-access.ts";
+import { ACCESS_FIELDS, NodeAccess, readConnectionString } from "./grpc/node-access.ts";
 
 /**
  * Returns a cluster admin client. `addresses` are client addresses of any of

@@ -1,22 +1,18 @@
 import { SystemClock, SystemRandom } from "@holdfast/protocol/runtime";
-import { CLIENT_LIMITS, toLimits } from "./core/client-limits.ts";
-import { BOOLEAN, checkFields } from "./core/fields.ts";
+import { CLIENT_LIMITS, toLimits } from "./core/base/client-limits.ts";
+import { BOOLEAN, checkFields } from "./core/base/fields.ts";
+import { closedError, invalidArgument } from "./core/base/request-error.ts";
+import type { KeySelector } from "./core/calls/key-selector.ts";
+import type { AccessOptions } from "./core/connection/access-options.ts";
+import type { SessionClient } from "./core/connection/session-client.ts";
 import type { Holdfast, KeyspaceOptions } from "./core/holdfast.ts";
-import type { KeySelector } from "./core/keys/key-selector.ts";
-import { closedError, invalidArgument } from "./core/request-error.ts";
-import type { SessionClient } from "./core/session/session-client.ts";
-import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watch/watch.ts";
-import { WatchPool } from "./core/watch/watch-pool.ts";
+import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watches/watch.ts";
+import { WatchPool } from "./core/watches/watch-pool.ts";
 import { GrpcKeyspaces, type KeyspaceNodes } from "./grpc/grpc-keyspaces.ts";
 import { GrpcSessionTransport } from "./grpc/grpc-session-transport.ts";
 import { GrpcStatusSource } from "./grpc/grpc-status-source.ts";
 import { GrpcWatchTransport } from "./grpc/grpc-watch-transport.ts";
-import {
-  ACCESS_FIELDS,
-  type AccessOptions,
-  NodeAccess,
-  readConnectionString,
-} from "./grpc/node-access.ts";
+import { ACCESS_FIELDS, NodeAccess, readConnectionString } from "./grpc/node-access.ts";
 import {
   CALL_TIMEOUT_MS,
   CLIENT_FIELDS,
@@ -24,7 +20,7 @@ import {
   createClient,
   startClient,
   type Transports,
-} from "./start-client.ts";
+} from "./node/start-client.ts";
 
 export type ConnectOptions = AccessOptions &
   ClientOptions & {

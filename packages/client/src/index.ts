@@ -1,6 +1,7 @@
 export * from "./api.ts";
 export { connect, watchNodes } from "./connect.ts";
 export { connectAdmin, connectKeyspaces } from "./connect-admin.ts";
+export type { CallConstraints } from "./core/calls/call.ts";
 export type {
   ClusterMember,
   MembershipChange,
@@ -21,7 +22,6 @@ export type {
   PrefixSize,
   PrefixSizes,
 } from "./core/cluster/prefix-sizes.ts";
-export type { CallConstraints } from "./core/session/call.ts";
 export { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 export { AuthEndpoint, type PermissionType, type RolePermission } from "./grpc/auth-endpoint.ts";
 export type { EndpointAlarm, EndpointLease } from "./grpc/etcd-endpoint.ts";
@@ -48,4 +48,4 @@ export {
   requestNode,
 } from "./grpc/request-node.ts";
 /** @internal */
-export { SnapshotFileWriter } from "./snapshot-file-writer.ts";
+export { SnapshotFileWriter } from "./node/snapshot-file-writer.ts";

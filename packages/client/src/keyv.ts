@@ -1,9 +1,9 @@
 import { folderOf, isItem, lifetimeOf } from "./adapter-keys.ts";
-import { isBytes } from "./core/fields.ts";
-import { type Entry, exactText } from "./core/keys/entry.ts";
-import { toKey } from "./core/keys/key-selector.ts";
-import type { Namespace } from "./core/keys/namespace.ts";
-import { invalidArgument } from "./core/request-error.ts";
+import { isBytes } from "./core/base/fields.ts";
+import { invalidArgument } from "./core/base/request-error.ts";
+import { type Entry, exactText } from "./core/calls/entry.ts";
+import { toKey } from "./core/calls/key-selector.ts";
+import type { Namespace } from "./core/namespace.ts";
 
 /** Keyv 6 joins its namespace and each key with this, and gives the store only the result. */
 const SEPARATOR = "::";

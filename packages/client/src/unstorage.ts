@@ -1,9 +1,9 @@
 import { folderOf, isItem, lifetimeOf } from "./adapter-keys.ts";
-import { checkFields, type Fields, rule, TEXT } from "./core/fields.ts";
-import { exactText } from "./core/keys/entry.ts";
-import { toKey } from "./core/keys/key-selector.ts";
-import type { Namespace } from "./core/keys/namespace.ts";
-import type { Mirror } from "./core/watch/mirror.ts";
+import { checkFields, type Fields, rule, TEXT } from "./core/base/fields.ts";
+import { exactText } from "./core/calls/entry.ts";
+import { toKey } from "./core/calls/key-selector.ts";
+import type { Namespace } from "./core/namespace.ts";
+import type { Mirror } from "./core/watches/mirror.ts";
 
 export interface HoldfastDriverOptions {
   /**

@@ -1,9 +1,9 @@
 import { SeededRandom } from "@holdfast/base";
 import { decodeBatch, type KeyValue } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
-import { CLIENT_LIMITS, type ClientLimits } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS, type ClientLimits } from "../src/core/base/client-limits.ts";
+import { toQuery } from "../src/core/calls/operations.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { toQuery } from "../src/core/keys/operations.ts";
 import {
   type ClientFixture,
   connected,

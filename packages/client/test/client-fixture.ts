@@ -1,9 +1,9 @@
 import { SeededRandom } from "@holdfast/base";
-import { CLIENT_LIMITS, type ClientLimits } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS, type ClientLimits } from "../src/core/base/client-limits.ts";
+import type { RequestError } from "../src/core/base/request-error.ts";
+import { SessionClient } from "../src/core/connection/session-client.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import type { Namespace } from "../src/core/keys/namespace.ts";
-import type { RequestError } from "../src/core/request-error.ts";
-import { SessionClient } from "../src/core/session/session-client.ts";
+import type { Namespace } from "../src/core/namespace.ts";
 import { ManualTime } from "./manual-time.ts";
 import { MemoryCluster } from "./memory-cluster.ts";
 

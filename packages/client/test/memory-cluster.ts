@@ -21,7 +21,7 @@ import type {
   SessionStream,
   SessionStreamHandlers,
   SessionTransport,
-} from "../src/core/session/session-transport.ts";
+} from "../src/core/connection/session-transport.ts";
 import { MemoryMachine } from "./memory-machine.ts";
 
 /** How a node handles requests. */

@@ -1,8 +1,8 @@
 import { SeededRandom } from "@holdfast/base";
 import { describe, expect, test } from "vitest";
-import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS } from "../src/core/base/client-limits.ts";
+import { SessionClient } from "../src/core/connection/session-client.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { SessionClient } from "../src/core/session/session-client.ts";
 import { N1, type Tracked, track } from "./client-fixture.ts";
 import { ManualTime } from "./manual-time.ts";
 import { MemoryCluster } from "./memory-cluster.ts";

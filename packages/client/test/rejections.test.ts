@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { same } from "../src/core/session/call.ts";
+import { same } from "../src/core/calls/call.ts";
 import { type ClientFixture, running, texts, track } from "./client-fixture.ts";
 
 function setAlarm(

@@ -1,7 +1,7 @@
 import { type Clock, type Revision, SeededRandom } from "@holdfast/base";
-import { CLIENT_LIMITS, type ClientLimits } from "../src/core/client-limits.ts";
-import { Watch, type WatchOptions } from "../src/core/watch/watch.ts";
-import { WatchPool } from "../src/core/watch/watch-pool.ts";
+import { CLIENT_LIMITS, type ClientLimits } from "../src/core/base/client-limits.ts";
+import { Watch, type WatchOptions } from "../src/core/watches/watch.ts";
+import { WatchPool } from "../src/core/watches/watch-pool.ts";
 import type {
   ReportedChange,
   WatchFailure,
@@ -9,7 +9,7 @@ import type {
   WatchStream,
   WatchStreamListener,
   WatchTransport,
-} from "../src/core/watch/watch-transport.ts";
+} from "../src/core/watches/watch-transport.ts";
 
 /** Nodes that record the watch streams of a client, and report only what the test says. */
 export class ScriptedNodes implements WatchTransport {

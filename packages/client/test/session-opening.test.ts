@@ -1,9 +1,9 @@
 import { SeededRandom } from "@holdfast/base";
 import { decodeBatch } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
-import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS } from "../src/core/base/client-limits.ts";
+import { SessionClient } from "../src/core/connection/session-client.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { SessionClient } from "../src/core/session/session-client.ts";
 import {
   type ClientFixture,
   connected,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
-import type { Lease } from "../src/core/lease.ts";
+import { CLIENT_LIMITS } from "../src/core/base/client-limits.ts";
+import type { Lease } from "../src/core/leases/lease.ts";
 import { type ClientFixture, connectedWithSession, track } from "./client-fixture.ts";
 
 const HOUR_MS = 3_600_000;

@@ -1,9 +1,9 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { SeededRandom } from "@holdfast/base";
-import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS } from "../src/core/base/client-limits.ts";
+import { SessionClient } from "../src/core/connection/session-client.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { SessionClient } from "../src/core/session/session-client.ts";
-import { FUNCTION_TRACKER } from "../src/function-tracker.ts";
+import { FUNCTION_TRACKER } from "../src/node/function-tracker.ts";
 import { N1, runToEnd } from "./client-fixture.ts";
 import { ManualTime } from "./manual-time.ts";
 import { MemoryCluster } from "./memory-cluster.ts";

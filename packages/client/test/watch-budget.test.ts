@@ -1,7 +1,7 @@
 import { below, SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
-import type { Watch, WatchOptions } from "../src/core/watch/watch.ts";
-import type { ReportedChange } from "../src/core/watch/watch-transport.ts";
+import type { Watch, WatchOptions } from "../src/core/watches/watch.ts";
+import type { ReportedChange } from "../src/core/watches/watch-transport.ts";
 import { ManualTime } from "./manual-time.ts";
 import { ScriptedNodes, type ScriptedWatch, watcherOf } from "./scripted-watches.ts";
 

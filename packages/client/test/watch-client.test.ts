@@ -1,6 +1,6 @@
 import { SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
-import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS } from "../src/core/base/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
 import { connected, N1, track } from "./client-fixture.ts";
 import { ScriptedNodes } from "./scripted-watches.ts";

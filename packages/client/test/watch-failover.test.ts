@@ -2,9 +2,10 @@ import { ServerCredentials } from "@grpc/grpc-js";
 import { SystemClock } from "@holdfast/base/node";
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
 import { expect, onTestFinished, test } from "vitest";
-import type { Watch } from "../src/core/watch/watch.ts";
+import type { AccessOptions } from "../src/core/connection/access-options.ts";
+import type { Watch } from "../src/core/watches/watch.ts";
 import { GrpcWatchTransport } from "../src/grpc/grpc-watch-transport.ts";
-import { type AccessOptions, NodeAccess } from "../src/grpc/node-access.ts";
+import { NodeAccess } from "../src/grpc/node-access.ts";
 import { watcherOf } from "./scripted-watches.ts";
 import { WatchNode } from "./watch-node.ts";
 

@@ -1,10 +1,10 @@
 import { SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
-import { CLIENT_LIMITS, type ClientLimits } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS, type ClientLimits } from "../src/core/base/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { UNANSWERED_MAX } from "../src/core/watch/shared-stream.ts";
-import { BUSY_BYTES, BUSY_WINDOW_MS } from "../src/core/watch/traffic-meter.ts";
-import { BUSY_STREAMS_MAX } from "../src/core/watch/watch-pool.ts";
+import { UNANSWERED_MAX } from "../src/core/watches/shared-stream.ts";
+import { BUSY_BYTES, BUSY_WINDOW_MS } from "../src/core/watches/traffic-meter.ts";
+import { BUSY_STREAMS_MAX } from "../src/core/watches/watch-pool.ts";
 import { connected, track } from "./client-fixture.ts";
 import { put, ScriptedNodes, type ScriptedStream } from "./scripted-watches.ts";
 

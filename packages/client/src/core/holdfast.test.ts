@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { connected, connectedWithSession, track } from "../../test/client-fixture.ts";
+import { same } from "./calls/call.ts";
 import type { Holdfast } from "./holdfast.ts";
-import { same } from "./session/call.ts";
 
 const LARGE = 1n << 63n;
 /** Larger than any number of the protocol. */

@@ -1,8 +1,25 @@
 import type { Priority } from "@holdfast/protocol/runtime";
-import type { LoginOptions } from "../grpc/login.ts";
-import type { AccessOptions } from "../grpc/node-access.ts";
-import { linkSignals } from "./abort-signals.ts";
-import { CALL_FIELDS, type CallOptions } from "./call-options.ts";
+import { linkSignals } from "./base/abort-signals.ts";
+import { checkFields, SIGNAL } from "./base/fields.ts";
+import { recognizeCopies } from "./base/recognize-copies.ts";
+import {
+  abortedError,
+  closedError,
+  invalidArgument,
+  RequestError,
+  rejected,
+} from "./base/request-error.ts";
+import { same, TIMEOUT } from "./calls/call.ts";
+import { CALL_FIELDS, type CallOptions } from "./calls/call-options.ts";
+import {
+  type CompactResponse,
+  compactResponse,
+  failureError,
+  resultError,
+} from "./calls/operation-response.ts";
+import { toCompact, toRaiseRevision } from "./calls/operations.ts";
+import { within } from "./calls/waiting.ts";
+import { ClientResources, type HoldfastOptions } from "./client-resources.ts";
 import type { EndpointStatus, StatusSource } from "./cluster/cluster-status.ts";
 import {
   checkKeyspaceName,
@@ -10,30 +27,13 @@ import {
   NO_KEYSPACES,
   noClusterError,
 } from "./cluster/keyspaces.ts";
-import { checkFields, SIGNAL } from "./fields.ts";
-import { Namespace } from "./keys/namespace.ts";
-import {
-  type CompactResponse,
-  compactResponse,
-  failureError,
-  resultError,
-} from "./keys/operation-response.ts";
-import { toCompact, toRaiseRevision } from "./keys/operations.ts";
+import type { AccessOptions, LoginOptions } from "./connection/access-options.ts";
+import type { Connection } from "./connection/connection.ts";
+import type { Resilience } from "./connection/resilience.ts";
+import type { SessionClient } from "./connection/session-client.ts";
 import { PrefixedKeys } from "./keys/prefixed-keys.ts";
-import { toRevoke, toUnsharedLeaseId } from "./lease.ts";
-import { recognizeCopies } from "./recognize-copies.ts";
-import {
-  abortedError,
-  closedError,
-  invalidArgument,
-  RequestError,
-  rejected,
-} from "./request-error.ts";
-import type { Resilience } from "./resilience/resilience.ts";
-import { same, TIMEOUT } from "./session/call.ts";
-import { Connection, type HoldfastOptions } from "./session/connection.ts";
-import type { SessionClient } from "./session/session-client.ts";
-import { within } from "./waiting.ts";
+import { toRevoke, toUnsharedLeaseId } from "./leases/lease.ts";
+import { Namespace } from "./namespace.ts";
 
 /**
  * Overrides for a keyspace client. Any of `user`, `password` and `token` replaces
@@ -76,6 +76,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   readonly #session: SessionClient;
   readonly #statusSource: StatusSource;
   readonly #connection: Connection;
+  readonly #resources: ClientResources;
   readonly #deps: KeyspaceDeps | undefined;
   #keyspaces: Keyspaces | undefined;
   /** Keyspace clients. Those without options are keyed by keyspace name. */
@@ -92,9 +93,10 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     options: HoldfastOptions,
     deps?: KeyspaceDeps,
   ) {
-    const connection = new Connection(session, statusSource, options);
-    super(new PrefixedKeys(connection));
-    this.#connection = connection;
+    const resources = new ClientResources(session, statusSource, options);
+    super(new PrefixedKeys(resources.connection), resources);
+    this.#resources = resources;
+    this.#connection = resources.connection;
     this.#session = session;
     this.#statusSource = statusSource;
     this.#deps = deps;
@@ -311,20 +313,20 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     const { deps, limits } = this.#connection;
     const deadline = deps.clock.now() + limits.closeMs;
     // A function may write to any keyspace, so all connections stay open until all have ended.
-    const stop = () => this.#connections().flatMap((one) => one.stopFunctions() ?? []);
+    const stop = () => this.#allResources().flatMap((one) => one.stopFunctions() ?? []);
     for (let ends = stop(); ends.length > 0 && deps.clock.now() < deadline; ends = stop())
       await within(deps.clock, deadline - deps.clock.now(), Promise.all(ends));
     if (parent !== undefined) parent.#leaving.delete(this);
-    await Promise.all(this.#connections().map((one) => one.close())).finally(release);
+    await Promise.all(this.#allResources().map((one) => one.close())).finally(release);
   }
 
-  #connections(): readonly Connection[] {
+  #allResources(): readonly ClientResources[] {
     const children = [...this.#children.values(), ...this.#leaving];
-    return [this.#connection, ...children.flatMap((child) => child.#connections())];
+    return [this.#resources, ...children.flatMap((child) => child.#allResources())];
   }
 
   #owns(connection: object): boolean {
-    return this.#connections().includes(connection as Connection);
+    return this.#allResources().some((one) => one.connection === connection);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -8,6 +8,9 @@ import {
   type WireMembershipRequest,
 } from "@holdfast/protocol";
 import type { Outcome } from "@holdfast/protocol/runtime";
+import type { ErrorCode } from "../core/base/error-codes.ts";
+import { abortedError, RequestError, rejected } from "../core/base/request-error.ts";
+import { toBytes } from "../core/calls/key-selector.ts";
 import type {
   AdminNode,
   ClusterMember,
@@ -17,9 +20,6 @@ import type {
 import type { NodeDescription } from "../core/cluster/cluster-status.ts";
 import type { FrequentClient, FrequentKey, NodeLoad } from "../core/cluster/node-load.ts";
 import type { KeysSize, MeasureOptions, PrefixSizes } from "../core/cluster/prefix-sizes.ts";
-import type { ErrorCode } from "../core/error-codes.ts";
-import { toBytes } from "../core/keys/key-selector.ts";
-import { abortedError, RequestError, rejected } from "../core/request-error.ts";
 import { loadProtocol } from "./client-protocol.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";

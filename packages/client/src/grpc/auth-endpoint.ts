@@ -1,6 +1,6 @@
 import { Metadata } from "@grpc/grpc-js";
 import type { EtcdProtocol } from "@holdfast/protocol";
-import { type KeySelector, toKeyRange } from "../core/keys/key-selector.ts";
+import { type KeySelector, toKeyRange } from "../core/calls/key-selector.ts";
 import { loadProtocol } from "./client-protocol.ts";
 import { type EndpointCall, requestErrorOf } from "./etcd-endpoint.ts";
 import { NodeAccess } from "./node-access.ts";

@@ -2,21 +2,21 @@ import { setTimeout } from "node:timers/promises";
 import { Metadata, type ServiceError } from "@grpc/grpc-js";
 import { type EtcdProtocol, endLater } from "@holdfast/protocol";
 import { type Outcome, type Priority, problemOfStatusError } from "@holdfast/protocol/runtime";
-import { onAbort } from "../core/abort-signals.ts";
-import { CALL_FIELDS } from "../core/call-options.ts";
-import type { EndpointStatus } from "../core/cluster/cluster-status.ts";
-import type { ErrorCode } from "../core/error-codes.ts";
-import { checkFields } from "../core/fields.ts";
-import { Entry } from "../core/keys/entry.ts";
+import { onAbort } from "../core/base/abort-signals.ts";
+import type { ErrorCode } from "../core/base/error-codes.ts";
+import { checkFields } from "../core/base/fields.ts";
+import { RequestError } from "../core/base/request-error.ts";
+import { CALL_FIELDS } from "../core/calls/call-options.ts";
+import { Entry } from "../core/calls/entry.ts";
 import {
   type BytesLike,
   type KeySelector,
   toBytes,
   toKey,
   toKeyRange,
-} from "../core/keys/key-selector.ts";
-import type { RangeResponse } from "../core/keys/operation-response.ts";
-import { RequestError } from "../core/request-error.ts";
+} from "../core/calls/key-selector.ts";
+import type { RangeResponse } from "../core/calls/operation-response.ts";
+import type { EndpointStatus } from "../core/cluster/cluster-status.ts";
 import { decodeKeyValue, loadProtocol } from "./client-protocol.ts";
 import { failureCode, failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";

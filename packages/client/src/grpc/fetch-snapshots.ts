@@ -1,10 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { hexId } from "@holdfast/protocol/runtime";
 import { CLUSTER_MAGIC, encodeIndex } from "@holdfast/protocol/snapshot-index";
+import { isEtcdError } from "../core/base/etcd-texts.ts";
+import { RequestError } from "../core/base/request-error.ts";
 import type { KeyspaceSettings } from "../core/cluster/keyspaces.ts";
-import { isEtcdError } from "../core/etcd-texts.ts";
-import { RequestError } from "../core/request-error.ts";
-import type { SnapshotFileWriter } from "../snapshot-file-writer.ts";
+import type { SnapshotFileWriter } from "../node/snapshot-file-writer.ts";
 import { EtcdEndpoint } from "./etcd-endpoint.ts";
 import type { Placement } from "./grpc-keyspaces.ts";
 import { inKeyspace, type Scope } from "./keyspace-scope.ts";

@@ -6,7 +6,10 @@ import type {
   WireRecoveryPlan,
 } from "@holdfast/protocol";
 import { SystemClock } from "@holdfast/protocol/runtime";
-import { onAbort } from "../core/abort-signals.ts";
+import { onAbort } from "../core/base/abort-signals.ts";
+import { BOOLEAN, COUNT, checkFields, type Fields, rule, TEXT } from "../core/base/fields.ts";
+import { hasCode, invalidArgument, RequestError, rejected } from "../core/base/request-error.ts";
+import { TIMEOUT } from "../core/calls/call.ts";
 import { combinedError, retryTransient } from "../core/cluster/cluster-admin.ts";
 import {
   checkKeyspaceName,
@@ -15,9 +18,6 @@ import {
   type KeyspaceSettings,
   type Keyspaces,
 } from "../core/cluster/keyspaces.ts";
-import { BOOLEAN, COUNT, checkFields, type Fields, rule, TEXT } from "../core/fields.ts";
-import { hasCode, invalidArgument, RequestError, rejected } from "../core/request-error.ts";
-import { TIMEOUT } from "../core/session/call.ts";
 import { adminErrorOf } from "./admin-endpoint.ts";
 import { loadProtocol } from "./client-protocol.ts";
 import type { NodeAccess } from "./node-access.ts";

@@ -5,7 +5,7 @@ import type {
   SessionStream,
   SessionStreamHandlers,
   SessionTransport,
-} from "../core/session/session-transport.ts";
+} from "../core/connection/session-transport.ts";
 import { loadProtocol } from "./client-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";

@@ -1,16 +1,17 @@
+import { RequestError, rejected } from "../core/base/request-error.ts";
 import {
   type EndpointStatus,
   type StatusSource,
   withDescription,
 } from "../core/cluster/cluster-status.ts";
-import { RequestError, rejected } from "../core/request-error.ts";
-import { saveFile } from "../snapshot-file-writer.ts";
-import { CALL_TIMEOUT_MS, type ClientOptions } from "../start-client.ts";
+import type { AccessOptions } from "../core/connection/access-options.ts";
+import { saveFile } from "../node/snapshot-file-writer.ts";
+import { CALL_TIMEOUT_MS, type ClientOptions } from "../node/start-client.ts";
 import { AdminEndpoint } from "./admin-endpoint.ts";
 import { EtcdEndpoint } from "./etcd-endpoint.ts";
 import { fetchSnapshots } from "./fetch-snapshots.ts";
 import { findScope } from "./keyspace-scope.ts";
-import type { AccessOptions, NodeAccess } from "./node-access.ts";
+import type { NodeAccess } from "./node-access.ts";
 
 /** Calls single nodes through etcd's API. */
 export class GrpcStatusSource implements StatusSource {

@@ -15,7 +15,7 @@ import type {
   WatchStream,
   WatchStreamListener,
   WatchTransport,
-} from "../core/watch/watch-transport.ts";
+} from "../core/watches/watch-transport.ts";
 import { decodeKeyValue, loadProtocol, type WireKeyValue } from "./client-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";

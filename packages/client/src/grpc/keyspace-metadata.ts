@@ -1,5 +1,5 @@
 import type { ServiceError } from "@grpc/grpc-js";
-import { RequestError, rejected } from "../core/request-error.ts";
+import { RequestError, rejected } from "../core/base/request-error.ts";
 
 export const KEYSPACE_HEADER = "holdfast-keyspace";
 

@@ -1,8 +1,9 @@
+import { hasCode } from "../core/base/request-error.ts";
 import { combinedError } from "../core/cluster/cluster-admin.ts";
-import { hasCode } from "../core/request-error.ts";
+import type { AccessOptions } from "../core/connection/access-options.ts";
 import { AdminEndpoint } from "./admin-endpoint.ts";
 import { GrpcKeyspaces, type Placement } from "./grpc-keyspaces.ts";
-import { type AccessOptions, NodeAccess } from "./node-access.ts";
+import { NodeAccess } from "./node-access.ts";
 
 /** The keyspaces that a snapshot or a check covers. */
 export interface Scope {

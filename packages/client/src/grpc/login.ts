@@ -10,32 +10,16 @@ import {
 } from "@grpc/grpc-js";
 import { endLater } from "@holdfast/protocol";
 import { messageOf, passwordIn } from "@holdfast/protocol/runtime";
-import type { ErrorCode } from "../core/error-codes.ts";
-import { isEtcdError, plainMessage } from "../core/etcd-texts.ts";
-import type { KeyRange } from "../core/keys/key-selector.ts";
-import { permissionDenied } from "../core/permission-denied.ts";
-import { invalidArgument, RequestError } from "../core/request-error.ts";
-import { TIMEOUT_MS_MAX } from "../core/session/call.ts";
+import type { ErrorCode } from "../core/base/error-codes.ts";
+import { isEtcdError, plainMessage } from "../core/base/etcd-texts.ts";
+import { invalidArgument, RequestError } from "../core/base/request-error.ts";
+import { TIMEOUT_MS_MAX } from "../core/calls/call.ts";
+import type { KeyRange } from "../core/calls/key-selector.ts";
+import { permissionDenied } from "../core/calls/permission-denied.ts";
+import type { LoginOptions } from "../core/connection/access-options.ts";
 import { clientArguments, sending } from "./client-arguments.ts";
 import { loadProtocol } from "./client-protocol.ts";
 import { KEYSPACE_HEADER } from "./keyspace-metadata.ts";
-
-/** The client's credentials, for clusters with authentication. */
-export type LoginOptions = {
-  /**
-   * The user name. The client logs in with `password`, and again before its token expires.
-   *
-   * @default the environment variable HOLDFAST_USER
-   */
-  readonly user?: string | undefined;
-  /** @default the environment variable HOLDFAST_PASSWORD */
-  readonly password?: string | undefined;
-  /**
-   * A token, or a function that returns one for each call and each stream, instead of a user and a
-   * password.
-   */
-  readonly token?: string | (() => string | Promise<string>) | undefined;
-} & ({ readonly token?: undefined } | { readonly user?: undefined; readonly password?: undefined });
 
 /** A token is renewed when less than this share of its TTL is left. */
 const RENEWED_PART = 0.2;

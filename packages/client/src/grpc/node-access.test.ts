@@ -1,6 +1,7 @@
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
 import { expect, test } from "vitest";
-import { type ClientTls, NodeAccess } from "./node-access.ts";
+import type { ClientTls } from "../core/connection/access-options.ts";
+import { NodeAccess } from "./node-access.ts";
 
 const notAfter = new Date(Date.now() + 3_600_000);
 const authority = await createAuthority({ name: "CA", notAfter });

@@ -1,5 +1,5 @@
 import type { EndpointStatus } from "../core/cluster/cluster-status.ts";
-import { otherClusterReason } from "../core/session/cluster-identity.ts";
+import { otherClusterReason } from "../core/connection/cluster-identity.ts";
 import { GrpcStatusSource } from "./grpc-status-source.ts";
 import { NodeAccess } from "./node-access.ts";
 

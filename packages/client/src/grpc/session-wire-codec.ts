@@ -1,6 +1,6 @@
 import type { SessionReply__Output, SessionFrame as WireFrame } from "@holdfast/protocol";
 import type { Outcome } from "@holdfast/protocol/runtime";
-import type { SessionFrame, SessionReply } from "../core/session/session-transport.ts";
+import type { SessionFrame, SessionReply } from "../core/connection/session-transport.ts";
 
 /** Encodes a frame for `proto/holdfast/v1/session.proto`. */
 export function encodeFrame(frame: SessionFrame): WireFrame {

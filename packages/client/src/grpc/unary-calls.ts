@@ -6,7 +6,7 @@ import {
   type ServiceError,
 } from "@grpc/grpc-js";
 import { endLater } from "@holdfast/protocol";
-import { onAbort } from "../core/abort-signals.ts";
+import { onAbort } from "../core/base/abort-signals.ts";
 
 // The last overload of a generated method takes only a request and a callback.
 export type RequestOf<Method> = Method extends (request: infer Request, settle: never) => unknown

@@ -1,10 +1,10 @@
 import { SeededRandom } from "@holdfast/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { CLIENT_LIMITS } from "../../src/core/client-limits.ts";
+import { CLIENT_LIMITS } from "../../src/core/base/client-limits.ts";
+import type { RequestError } from "../../src/core/base/request-error.ts";
+import { SessionClient } from "../../src/core/connection/session-client.ts";
 import { Holdfast } from "../../src/core/holdfast.ts";
-import type { RequestError } from "../../src/core/request-error.ts";
-import { SessionClient } from "../../src/core/session/session-client.ts";
 import { ManualTime } from "../manual-time.ts";
 import { MemoryCluster } from "../memory-cluster.ts";
 

@@ -3,7 +3,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { toQuery } from "../../src/core/keys/operations.ts";
+import { toQuery } from "../../src/core/calls/operations.ts";
 import type { Holder, Holdfast, Namespace, Transaction } from "../../src/index.ts";
 import { KeyvHoldfast } from "../../src/keyv.ts";
 import { holdfastDriver } from "../../src/unstorage.ts";

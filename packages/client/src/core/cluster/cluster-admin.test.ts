@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { ManualClock } from "../../../test/manual-time.ts";
-import { RequestError, type RequestErrorDetails } from "../request-error.ts";
+import { RequestError, type RequestErrorDetails } from "../base/request-error.ts";
 import type { ClusterMember } from "./cluster-admin.ts";
 import { type AdminNode, ClusterAdmin } from "./cluster-admin.ts";
 import type { PrefixSizes } from "./prefix-sizes.ts";

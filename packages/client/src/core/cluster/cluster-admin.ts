@@ -8,9 +8,9 @@ import {
   type Fields,
   type FieldsByKind,
   TEXT,
-} from "../fields.ts";
-import { detailsOf, invalidArgument, RequestError, timeoutError } from "../request-error.ts";
-import { TIMEOUT } from "../session/call.ts";
+} from "../base/fields.ts";
+import { detailsOf, invalidArgument, RequestError, timeoutError } from "../base/request-error.ts";
+import { TIMEOUT } from "../calls/call.ts";
 import { MEASURE_FIELDS, type MeasureOptions, type PrefixSizes } from "./prefix-sizes.ts";
 
 /** A member of a cluster. IDs are as shown by `holdfast status`. */

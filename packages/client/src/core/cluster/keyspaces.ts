@@ -1,6 +1,6 @@
 import { keyspaceNameProblem } from "@holdfast/protocol/runtime";
-import type { ErrorCode } from "../error-codes.ts";
-import { RequestError, rejected } from "../request-error.ts";
+import type { ErrorCode } from "../base/error-codes.ts";
+import { RequestError, rejected } from "../base/request-error.ts";
 
 /** A keyspace's mutable settings. In an update, 0, `""` and `[]` clear a setting. */
 export interface KeyspaceSettings {

@@ -1,5 +1,5 @@
 import { clusterSafety, LEARNERS_MAX } from "@holdfast/protocol/runtime";
-import { RequestError, rejected } from "../request-error.ts";
+import { RequestError, rejected } from "../base/request-error.ts";
 import type { AdminNode, ClusterMember } from "./cluster-admin.ts";
 import type { KeyspaceDescription, Keyspaces } from "./keyspaces.ts";
 

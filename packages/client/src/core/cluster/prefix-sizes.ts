@@ -1,7 +1,7 @@
 import type { Revision } from "@holdfast/protocol/runtime";
-import { BYTES, type Fields, type Rule, rule, SIGNAL } from "../fields.ts";
-import type { BytesLike } from "../keys/key-selector.ts";
-import { TIMEOUT } from "../session/call.ts";
+import { BYTES, type Fields, type Rule, rule, SIGNAL } from "../base/fields.ts";
+import { TIMEOUT } from "../calls/call.ts";
+import type { BytesLike } from "../calls/key-selector.ts";
 
 export interface MeasureOptions {
   /**

@@ -1,10 +1,10 @@
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
-import type { CallOptions } from "../call-options.ts";
-import { type Entry, escapedKey } from "../keys/entry.ts";
-import type { FunctionTracker } from "../running-function.ts";
-import type { Change } from "../watch/change.ts";
-import { Listeners } from "../watch/listeners.ts";
-import type { Mirror } from "../watch/mirror.ts";
+import type { CallOptions } from "../calls/call-options.ts";
+import { type Entry, escapedKey } from "../calls/entry.ts";
+import type { FunctionTracker } from "../functions/running-function.ts";
+import type { Change } from "../watches/change.ts";
+import { Listeners } from "../watches/listeners.ts";
+import type { Mirror } from "../watches/mirror.ts";
 import type { CollectionChange } from "./collection-watch.ts";
 import { copyOf } from "./json-value.ts";
 import type { RecordFormat } from "./record-format.ts";

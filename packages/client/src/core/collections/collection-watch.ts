@@ -1,6 +1,6 @@
 import type { Revision } from "@holdfast/protocol/runtime";
-import type { Change } from "../watch/change.ts";
-import type { Watch } from "../watch/watch.ts";
+import type { Change } from "../watches/change.ts";
+import type { Watch } from "../watches/watch.ts";
 import type { RecordFormat } from "./record-format.ts";
 
 /** A put or a deletion in a collection. The key has no prefix. */

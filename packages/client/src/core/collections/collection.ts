@@ -1,29 +1,29 @@
+import { checkFields } from "../base/fields.ts";
 import {
   type CallOptions,
   LIST_FIELDS,
   type ListOptions,
   type ListSettings,
   type PutIfAbsentOptions,
-} from "../call-options.ts";
-import { checkFields } from "../fields.ts";
-import type { Entry } from "../keys/entry.ts";
-import type { KeySelector } from "../keys/key-selector.ts";
-import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
+} from "../calls/call-options.ts";
+import type { Entry } from "../calls/entry.ts";
+import type { KeySelector } from "../calls/key-selector.ts";
+import { LIFETIME_FIELDS, type Lifetime } from "../calls/operations.ts";
 import { PAGE_FIELDS, type Page, type PageOptions, readPage } from "../keys/page.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
-import { HANDLES } from "../transactions/handles.ts";
 import { TRANSACTION_FIELDS, type TransactionOptions } from "../transactions/run-transaction.ts";
-import type { Transaction } from "../transactions/transaction.ts";
-import type { Mirror, MirrorOptions } from "../watch/mirror.ts";
-import { WATCH_FIELDS, type Watch, type WatchOptions } from "../watch/watch.ts";
+import type { Mirror, MirrorOptions } from "../watches/mirror.ts";
+import { WATCH_FIELDS, type Watch, type WatchOptions } from "../watches/watch.ts";
 import { CollectionMirror } from "./collection-mirror.ts";
 import { CollectionWatch } from "./collection-watch.ts";
+import { type CollectionHandle, HANDLES } from "./handles.ts";
 import {
   COLLECTION_RANGE_FIELDS,
   type CollectionEntry,
   type CollectionRange,
   type RecordFormat,
 } from "./record-format.ts";
+import type { TransactionCollection } from "./transaction-collection.ts";
 import type { Update } from "./value-codec.ts";
 
 /** The part of `Namespace` that a collection uses. */
@@ -33,11 +33,18 @@ interface CollectionStore {
   put(key: string, value: string, options?: Lifetime): Promise<object>;
   delete(key: string, options?: CallOptions): unknown;
   transaction<Result>(
-    run: (tx: Transaction) => Promise<Result>,
+    run: (tx: CollectionTransaction) => Promise<Result>,
     options: TransactionOptions,
   ): Promise<Result>;
   watch(keys: KeySelector, options: WatchOptions): Watch;
   mirror(keys: KeySelector, options?: MirrorOptions): Promise<Mirror>;
+}
+
+/** The part of `Transaction` that a collection uses. */
+interface CollectionTransaction {
+  collection<Input, Output>(
+    collection: CollectionHandle<Input, Output>,
+  ): TransactionCollection<Input, Output>;
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { StandardSchemaV1 } from "@standard-schema/spec";
-import { escapedKey } from "../keys/entry.ts";
-import { type BytesLike, toBytes } from "../keys/key-selector.ts";
-import { recognizeCopies } from "../recognize-copies.ts";
-import { RequestError, rejected } from "../request-error.ts";
+import { recognizeCopies } from "../base/recognize-copies.ts";
+import { RequestError, rejected } from "../base/request-error.ts";
+import { escapedKey } from "../calls/entry.ts";
+import { type BytesLike, toBytes } from "../calls/key-selector.ts";
 
 /**
  * A value is not JSON, or does not match the schema of its collection. The code is `INVALID_VALUE`.

@@ -1,4 +1,4 @@
-import { isRecord } from "../fields.ts";
+import { isRecord } from "../base/fields.ts";
 
 export type Members = Record<string, unknown>;
 /** A number is an index in an array. */

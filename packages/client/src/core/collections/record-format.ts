@@ -1,17 +1,17 @@
 import { isClaimKey, toByteString } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
-import { isData } from "../claims/claim-key.ts";
-import { checkFields, type Fields, FUNCTION, TEXT } from "../fields.ts";
-import { type Entry, exactText } from "../keys/entry.ts";
-import { KeyPrefix } from "../keys/key-prefix.ts";
+import { checkFields, type Fields, FUNCTION, TEXT } from "../base/fields.ts";
+import { invalidArgument } from "../base/request-error.ts";
+import { type Entry, exactText } from "../calls/entry.ts";
+import { KeyPrefix } from "../calls/key-prefix.ts";
 import {
   type KeySelector,
   RANGE_NAMES,
   selectorOf,
   toKeyRange,
   toPrefix,
-} from "../keys/key-selector.ts";
-import { invalidArgument } from "../request-error.ts";
+} from "../calls/key-selector.ts";
+import { isData } from "../keys/claim-key.ts";
 import { InvalidValueError } from "./invalid-value-error.ts";
 import { type Update, ValueCodec } from "./value-codec.ts";
 

@@ -1,4 +1,4 @@
-import { isRecord } from "../fields.ts";
+import { isRecord } from "../base/fields.ts";
 import {
   isObject,
   isPlain,

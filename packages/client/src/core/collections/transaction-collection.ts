@@ -1,15 +1,15 @@
 import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
+import { checkFields } from "../base/fields.ts";
+import { invalidArgument } from "../base/request-error.ts";
 import {
   CALL_FIELDS,
   type CallOptions,
   LIST_SETTINGS_FIELDS,
   type ListSettings,
-} from "../call-options.ts";
-import { checkFields } from "../fields.ts";
-import type { Entry } from "../keys/entry.ts";
-import { type KeySelector, toKey } from "../keys/key-selector.ts";
-import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
-import { invalidArgument } from "../request-error.ts";
+} from "../calls/call-options.ts";
+import type { Entry } from "../calls/entry.ts";
+import { type KeySelector, toKey } from "../calls/key-selector.ts";
+import { LIFETIME_FIELDS, type Lifetime } from "../calls/operations.ts";
 import type { OpenCalls } from "../transactions/open-calls.ts";
 import {
   COLLECTION_RANGE_FIELDS,

@@ -1,5 +1,5 @@
 import type { StandardSchemaV1 } from "@standard-schema/spec";
-import { BYTE_ORDER_MARK, type Entry, exactText } from "../keys/entry.ts";
+import { BYTE_ORDER_MARK, type Entry, exactText } from "../calls/entry.ts";
 import { InvalidValueError } from "./invalid-value-error.ts";
 import {
   copyOf,

@@ -1,12 +1,12 @@
 import { type KeyValue, pointQuery } from "@holdfast/protocol/commands";
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
-import type { DeleteOptions } from "../call-options.ts";
-import { checkDeletions } from "../claims/fence.ts";
-import { detailsOf, hasCode, invalidArgument, RequestError } from "../request-error.ts";
-import { same } from "../session/call.ts";
-import { type DeleteSelector, type KeySpan, rangeOf, spanOf } from "./key-selector.ts";
-import { type DeleteResponse, deleteResponse } from "./operation-response.ts";
-import { toDelete } from "./operations.ts";
+import { detailsOf, hasCode, invalidArgument, RequestError } from "../base/request-error.ts";
+import { same } from "../calls/call.ts";
+import type { DeleteOptions } from "../calls/call-options.ts";
+import { type DeleteSelector, type KeySpan, rangeOf, spanOf } from "../calls/key-selector.ts";
+import { type DeleteResponse, deleteResponse } from "../calls/operation-response.ts";
+import { toDelete } from "../calls/operations.ts";
+import { checkDeletions } from "../functions/fence.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { FIRST_PAGE_KEYS, keysAfterPage } from "./snapshot.ts";
 

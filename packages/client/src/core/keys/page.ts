@@ -1,8 +1,8 @@
 import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
-import { CALL_FIELDS, type CallOptions, type ListOptions } from "../call-options.ts";
-import { BOOLEAN, checkFields, type Fields, POSITIVE, rule } from "../fields.ts";
-import { invalidArgument } from "../request-error.ts";
-import type { Entry } from "./entry.ts";
+import { BOOLEAN, checkFields, type Fields, POSITIVE, rule } from "../base/fields.ts";
+import { invalidArgument } from "../base/request-error.ts";
+import { CALL_FIELDS, type CallOptions, type ListOptions } from "../calls/call-options.ts";
+import type { Entry } from "../calls/entry.ts";
 import {
   contains,
   divide,
@@ -12,7 +12,7 @@ import {
   selectorOf,
   spanOf,
   toListedRange,
-} from "./key-selector.ts";
+} from "../calls/key-selector.ts";
 
 export interface PageOptions extends CallOptions {
   /**

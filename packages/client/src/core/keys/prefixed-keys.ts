@@ -5,25 +5,22 @@ import type {
   RangeQuery,
 } from "@holdfast/protocol/commands";
 import type { ByteString } from "@holdfast/protocol/runtime";
-import type { CallOptions, ReadOptions } from "../call-options.ts";
-import type { Claim } from "../claims/claim.ts";
-import { allFences, Fence, writeFenced } from "../claims/fence.ts";
+import type { RequestError } from "../base/request-error.ts";
+import { same } from "../calls/call.ts";
+import type { CallOptions, ReadOptions } from "../calls/call-options.ts";
+import { KeyPrefix } from "../calls/key-prefix.ts";
+import type { ReadResponse } from "../calls/operation-response.ts";
+import { type Connection, callNameOf } from "../connection/connection.ts";
+import { allFences, Fence, type FencedClaim, writeFenced } from "../functions/fence.ts";
 import {
   firstRejection,
   NO_OWNERS,
   type Owners,
   withEnclosing,
   writeIfAllowed,
-} from "../claims/owners.ts";
-import type { RequestError } from "../request-error.ts";
-import type { RunningFunction } from "../running-function.ts";
-import { same } from "../session/call.ts";
-import { type Connection, callNameOf } from "../session/connection.ts";
-import type { ReadResponse } from "../session/read-queue.ts";
-import { trackQuery, trackTxn } from "../transactions/track-reads.ts";
-import type { ChangeSink, Watch, WatchOptions } from "../watch/watch.ts";
-import { KeyPrefix } from "./key-prefix.ts";
-import type { KeySelector } from "./key-selector.ts";
+} from "../functions/owners.ts";
+import type { RunningFunction } from "../functions/running-function.ts";
+import { trackQuery, trackTxn } from "../functions/track-reads.ts";
 
 /**
  * The keys below a prefix, or all keys. Every namespace request with a key passes
@@ -60,7 +57,7 @@ export class PrefixedKeys {
     return new PrefixedKeys(this.connection, KeyPrefix.below(this.prefix, prefix), this.#owners);
   }
 
-  fencedBy(claim: Claim): PrefixedKeys {
+  fencedBy(claim: FencedClaim): PrefixedKeys {
     const { connection, prefix, fences } = this;
     return this.withFences([new Fence(claim, connection, prefix, fences.at(-1))]);
   }
@@ -141,10 +138,6 @@ export class PrefixedKeys {
     toResult: (response: ReadResponse) => Result,
   ): Promise<Result> {
     return this.#read(this.#owners.transactions, query, options, toResult);
-  }
-
-  watch(keys: KeySelector, options: WatchOptions, sink?: ChangeSink): Watch {
-    return this.connection.watch(keys, options, this.prefix, sink);
   }
 
   #read<Result>(

@@ -5,12 +5,12 @@ import {
   type RangeResult,
 } from "@holdfast/protocol/commands";
 import { type Millis, type Revision, toByteString } from "@holdfast/protocol/runtime";
-import type { CallOptions, ListOptions } from "../call-options.ts";
-import { isData } from "../claims/claim-key.ts";
-import { hasCode, RequestError, rejected } from "../request-error.ts";
-import { same } from "../session/call.ts";
-import type { AheadOptions } from "../session/connection.ts";
-import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
+import { hasCode, RequestError, rejected } from "../base/request-error.ts";
+import { same } from "../calls/call.ts";
+import type { CallOptions, ListOptions } from "../calls/call-options.ts";
+import { divide, type KeySpan, rangeOf } from "../calls/key-selector.ts";
+import type { AheadOptions } from "../connection/connection.ts";
+import { isData } from "./claim-key.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 
 /**

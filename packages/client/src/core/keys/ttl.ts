@@ -1,8 +1,8 @@
 import type { PointQuery, RangeQuery } from "@holdfast/protocol/commands";
-import type { CallOptions } from "../call-options.ts";
-import { isTemporary } from "../request-error.ts";
-import { Deadline } from "../waiting.ts";
-import { entryOf } from "./operation-response.ts";
+import { isTemporary } from "../base/request-error.ts";
+import type { CallOptions } from "../calls/call-options.ts";
+import { entryOf } from "../calls/operation-response.ts";
+import { Deadline } from "../calls/waiting.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 
 const RETRY_MS = 50;

@@ -11,25 +11,25 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/protocol/runtime";
-import type { CallOptions, ListSettings } from "../call-options.ts";
-import { isData } from "../claims/claim-key.ts";
-import type { Entry } from "../keys/entry.ts";
-import type { KeyPrefix } from "../keys/key-prefix.ts";
-import { divide, isKey, type KeySpan, spanOfKey } from "../keys/key-selector.ts";
-import { type AppendResponse, appendResponse, resultError } from "../keys/operation-response.ts";
-import { OutOfBoundsError } from "../keys/out-of-bounds-error.ts";
-import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
-import { invalidArgument, type RequestError } from "../request-error.ts";
-import { isSameClient, RunningFunction } from "../running-function.ts";
-import type { KeyUses } from "./key-users.ts";
-import { OpenCalls } from "./open-calls.ts";
+import { invalidArgument, type RequestError } from "../base/request-error.ts";
+import type { CallOptions, ListSettings } from "../calls/call-options.ts";
+import type { Entry } from "../calls/entry.ts";
+import type { KeyPrefix } from "../calls/key-prefix.ts";
+import { divide, isKey, type KeySpan, spanOfKey } from "../calls/key-selector.ts";
+import { type AppendResponse, appendResponse, resultError } from "../calls/operation-response.ts";
+import { OutOfBoundsError } from "../calls/out-of-bounds-error.ts";
 import {
   type KnownRead,
   OuterReads,
   unchangedKey,
   unchangedRange,
   unchangedReads,
-} from "./outer-reads.ts";
+} from "../functions/outer-reads.ts";
+import { isSameClient, RunningFunction } from "../functions/running-function.ts";
+import { isData } from "../keys/claim-key.ts";
+import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
+import type { KeyUses } from "./key-users.ts";
+import { OpenCalls } from "./open-calls.ts";
 import { PendingAppend } from "./pending-append.ts";
 import { APPLIED_FIELDS, PendingReads } from "./pending-reads.ts";
 import type { PendingView, PendingWrites } from "./pending-writes.ts";

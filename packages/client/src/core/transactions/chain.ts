@@ -1,8 +1,8 @@
 import type { OperationResult, TxnOperation } from "@holdfast/protocol/commands";
 import { backoffMs, below, type Millis, type Revision } from "@holdfast/protocol/runtime";
-import { same } from "../session/call.ts";
-import { type Connection, NO_OPTIONS } from "../session/connection.ts";
-import { within } from "../waiting.ts";
+import { same } from "../calls/call.ts";
+import { within } from "../calls/waiting.ts";
+import { type Connection, NO_OPTIONS } from "../connection/connection.ts";
 import type { Attempt } from "./attempt.ts";
 import { Backlog } from "./backlog.ts";
 import { KeyUsers, type KeyUses } from "./key-users.ts";

@@ -6,16 +6,16 @@ import {
   type TxnOperation,
 } from "@holdfast/protocol/commands";
 import { type ByteString, fromByteString } from "@holdfast/protocol/runtime";
-import type { CallOptions } from "../call-options.ts";
-import { spanOfKey } from "../keys/key-selector.ts";
-import { resultError } from "../keys/operation-response.ts";
-import { revisionCheck } from "../keys/operations.ts";
-import { checkBounds } from "../keys/out-of-bounds-error.ts";
-import { detailsOf, hasCode, RequestError } from "../request-error.ts";
-import { same } from "../session/call.ts";
+import { detailsOf, hasCode, RequestError } from "../base/request-error.ts";
+import { same } from "../calls/call.ts";
+import type { CallOptions } from "../calls/call-options.ts";
+import { spanOfKey } from "../calls/key-selector.ts";
+import { resultError } from "../calls/operation-response.ts";
+import { revisionCheck } from "../calls/operations.ts";
+import { checkBounds } from "../calls/out-of-bounds-error.ts";
+import { OUTER_READS_HINT } from "../functions/outer-reads.ts";
 import type { Attempt } from "./attempt.ts";
 import type { Verdict } from "./chain.ts";
-import { OUTER_READS_HINT } from "./outer-reads.ts";
 
 const NO_REVISION: number = Number.POSITIVE_INFINITY;
 const LOST: Verdict = { kind: "lost", revision: NO_REVISION };

@@ -1,6 +1,5 @@
 import { type ByteString, fromByteString, type Millis } from "@holdfast/protocol/runtime";
-import { onAbort } from "../abort-signals.ts";
-import { textOf } from "../keys/entry.ts";
+import { onAbort } from "../base/abort-signals.ts";
 import {
   closedError,
   detailsOf,
@@ -8,12 +7,13 @@ import {
   RequestError,
   rejected,
   timeoutError,
-} from "../request-error.ts";
-import type { Connection } from "../session/connection.ts";
-import type { Deadline } from "../waiting.ts";
+} from "../base/request-error.ts";
+import { textOf } from "../calls/entry.ts";
+import type { Deadline } from "../calls/waiting.ts";
+import type { Connection } from "../connection/connection.ts";
+import { OUTER_READS_HINT } from "../functions/outer-reads.ts";
 import type { Attempt } from "./attempt.ts";
 import type { Chain } from "./chain.ts";
-import { OUTER_READS_HINT } from "./outer-reads.ts";
 import type { Member, RoundTurn } from "./round.ts";
 import type { Turn } from "./turns.ts";
 

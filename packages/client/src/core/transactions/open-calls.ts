@@ -1,6 +1,6 @@
 import { type ByteString, fromByteString } from "@holdfast/protocol/runtime";
-import { textOf } from "../keys/entry.ts";
-import { invalidArgument } from "../request-error.ts";
+import { invalidArgument } from "../base/request-error.ts";
+import { textOf } from "../calls/entry.ts";
 
 /** Tracks whether it is awaited: `await` calls `then` of a promise of another class. */
 class ObservedPromise<Value> extends Promise<Value> {

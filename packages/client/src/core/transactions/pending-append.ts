@@ -1,5 +1,5 @@
-import type { AppendResponse } from "../keys/operation-response.ts";
-import { invalidArgument, RequestError } from "../request-error.ts";
+import { invalidArgument, RequestError } from "../base/request-error.ts";
+import type { AppendResponse } from "../calls/operation-response.ts";
 
 const FIELDS = ["revision", "key", "keyBytes"] as const;
 

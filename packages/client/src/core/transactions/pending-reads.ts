@@ -11,10 +11,10 @@ import {
   fromByteString,
   toByteString,
 } from "@holdfast/protocol/runtime";
-import type { Entry } from "../keys/entry.ts";
-import { type KeySpan, spanOfKey, toBytes } from "../keys/key-selector.ts";
-import { RequestError, rejected } from "../request-error.ts";
-import { unchangedKey } from "./outer-reads.ts";
+import { RequestError, rejected } from "../base/request-error.ts";
+import type { Entry } from "../calls/entry.ts";
+import { type KeySpan, spanOfKey, toBytes } from "../calls/key-selector.ts";
+import { unchangedKey } from "../functions/outer-reads.ts";
 import type { PendingView } from "./pending-writes.ts";
 
 /** The fields that the cluster sets when it applies a write. */

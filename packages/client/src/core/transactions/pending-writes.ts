@@ -1,6 +1,6 @@
 import { type PutOperation, pointQuery, sumOf } from "@holdfast/protocol/commands";
 import { type ByteString, fromByteString } from "@holdfast/protocol/runtime";
-import { contains, isKey, type KeySpan } from "../keys/key-selector.ts";
+import { contains, isKey, type KeySpan } from "../calls/key-selector.ts";
 import { idOf, type ReadCache } from "./read-cache.ts";
 import type { WriteSet } from "./write-set.ts";
 

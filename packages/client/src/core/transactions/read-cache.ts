@@ -1,8 +1,8 @@
 import type { KeyValue, RangeQuery, RangeResult } from "@holdfast/protocol/commands";
 import { type Millis, type Revision, toByteString } from "@holdfast/protocol/runtime";
-import type { CallOptions } from "../call-options.ts";
+import type { RequestError } from "../base/request-error.ts";
+import type { CallOptions } from "../calls/call-options.ts";
 import { FIRST_PAGE_KEYS, Snapshot, type SnapshotSource } from "../keys/snapshot.ts";
-import type { RequestError } from "../request-error.ts";
 
 /** A cache ignores further results, in bytes. A function then reads them from the cluster. */
 const CACHE_BYTES_MAX: number = 4 * 1024 * 1024;

@@ -1,5 +1,5 @@
 import type { Millis } from "@holdfast/protocol/runtime";
-import type { Connection } from "../session/connection.ts";
+import type { Connection } from "../connection/connection.ts";
 import type { Attempt } from "./attempt.ts";
 import type { PendingView, PendingWrites } from "./pending-writes.ts";
 import { Turns } from "./turns.ts";

@@ -1,14 +1,13 @@
-import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
-import { type Fields, POSITIVE } from "../fields.ts";
+import { type Fields, POSITIVE } from "../base/fields.ts";
+import { CALL_FIELDS, type CallOptions } from "../calls/call-options.ts";
+import { Deadline } from "../calls/waiting.ts";
+import type { Connection } from "../connection/connection.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
-import type { Connection } from "../session/connection.ts";
-import { Deadline } from "../waiting.ts";
 import { Attempt } from "./attempt.ts";
 import { Chain } from "./chain.ts";
 import { commit, type Validation, validateReads } from "./commit.ts";
 import { Contender } from "./contender.ts";
 import type { KeyUses } from "./key-users.ts";
-import { Transaction } from "./transaction.ts";
 
 export interface TransactionOptions extends CallOptions {
   /**
@@ -38,7 +37,7 @@ const CHAINS = new WeakMap<Connection, Chain>();
 /** Runs the function until its writes are committed on the state that it has read (decision 61). */
 export async function runTransaction<Result>(
   keys: PrefixedKeys,
-  run: (tx: Transaction) => Result | Promise<Result>,
+  run: (attempt: Attempt) => Result | Promise<Result>,
   { attemptsMax, ...options }: TransactionOptions,
 ): Promise<Result> {
   const { clock } = keys.connection.deps;
@@ -48,7 +47,7 @@ export async function runTransaction<Result>(
     while (outcome === undefined) {
       const attempt = call.begin();
       const startedAt = clock.now();
-      outcome = await runOnce(attempt, () => run(new Transaction(attempt, keys.prefix)));
+      outcome = await runOnce(attempt, () => run(attempt));
       const ranMs = clock.now() - startedAt;
       if (outcome !== undefined && (await call.settle(attempt, "result" in outcome))) break;
       attempt.running.enter("failed");

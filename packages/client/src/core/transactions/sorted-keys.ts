@@ -1,5 +1,5 @@
 import type { ByteString } from "@holdfast/protocol/runtime";
-import type { KeySpan } from "../keys/key-selector.ts";
+import type { KeySpan } from "../calls/key-selector.ts";
 
 /** Returns the length of the leading part of `items` for which `isBefore` is true. */
 function partition<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {

@@ -1,5 +1,5 @@
 import type { ByteString, Clock, Millis } from "@holdfast/protocol/runtime";
-import { within } from "../waiting.ts";
+import { within } from "../calls/waiting.ts";
 import type { KeyUses } from "./key-users.ts";
 
 export interface Turn {

@@ -1,7 +1,7 @@
 import { fromByteString } from "@holdfast/protocol/runtime";
 import { expect, test } from "vitest";
-import { type KeySpan, spanOfKey } from "../keys/key-selector.ts";
-import { toPut } from "../keys/operations.ts";
+import { type KeySpan, spanOfKey } from "../calls/key-selector.ts";
+import { toPut } from "../calls/operations.ts";
 import { WriteSet } from "./write-set.ts";
 
 const KEYS = 2000;

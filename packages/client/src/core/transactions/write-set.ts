@@ -8,10 +8,10 @@ import {
   type TxnBranchOperation,
 } from "@holdfast/protocol/commands";
 import { type ByteString, emptyBytes, toByteString } from "@holdfast/protocol/runtime";
-import { isKey, type KeySpan, rangeOf, spanOfKey, toBytes } from "../keys/key-selector.ts";
-import { failureError } from "../keys/operation-response.ts";
-import { OutOfBoundsError } from "../keys/out-of-bounds-error.ts";
-import { invalidArgument } from "../request-error.ts";
+import { invalidArgument } from "../base/request-error.ts";
+import { isKey, type KeySpan, rangeOf, spanOfKey, toBytes } from "../calls/key-selector.ts";
+import { failureError } from "../calls/operation-response.ts";
+import { OutOfBoundsError } from "../calls/out-of-bounds-error.ts";
 import { SortedKeys, SortedSpans } from "./sorted-keys.ts";
 
 /** With `ignoreLease`, its `ttlSeconds` is from an addition, for a key that has no lease. */

@@ -32,7 +32,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-fence-compares-nothing",
     from: "decision 77",
-    file: "client/dist/core/claims/fence.js",
+    file: "client/dist/core/functions/fence.js",
     code: "fences.flatMap((fence) => fence.compares)",
     instead: "[]",
     seenBy: ["I25"],
@@ -49,7 +49,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-ignores-deletions-in-a-range",
-    file: "client/dist/core/transactions/outer-reads.js",
+    file: "client/dist/core/functions/outer-reads.js",
     code: 'result: "equal", operand: BigInt(count)',
     instead: 'result: "less", operand: BigInt(count + 1)',
     seenBy: ["I36"],
@@ -58,7 +58,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-ignores-changes-in-a-range",
-    file: "client/dist/core/transactions/outer-reads.js",
+    file: "client/dist/core/functions/outer-reads.js",
     code: 'result: "less", operand: BigInt(revision + 1)',
     instead: 'result: "greater", operand: -1n',
     seenBy: ["I36"],
@@ -118,7 +118,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-mirror-skips-a-revision",
-    file: "client/dist/core/watch/mirror.js",
+    file: "client/dist/core/watches/mirror.js",
     code: "{ from: revision + 1 }",
     instead: "{ from: revision + 2 }",
     seenBy: ["I36", "I38"],
@@ -126,7 +126,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-mirror-does-not-report-missed-deletions",
-    file: "client/dist/core/watch/mirror.js",
+    file: "client/dist/core/watches/mirror.js",
     code: "!after.has(key)",
     instead: "false",
     seenBy: ["I38"],
@@ -134,7 +134,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-mirror-does-not-wait-for-its-watch",
-    file: "client/dist/core/watch/mirror.js",
+    file: "client/dist/core/watches/mirror.js",
     code: "this.#revision < revision",
     instead: "false",
     seenBy: ["I38"],

@@ -169,7 +169,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-client-repeats-a-write-in-a-new-session",
     from: "Jepsen, jetcd 0.8.2",
-    file: "client/dist/core/session/request-dispatcher.js",
+    file: "client/dist/core/connection/request-dispatcher.js",
     code: "for (const batch of this.#writes.batches()) {\n            batch.isUncertain ||= batch.awaitsReply;",
     instead:
       "for (const batch of [...this.#writes.batches()]) {\n            if (!batch.isOpening) { this.#writes.split(batch); continue; }",
@@ -180,7 +180,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-client-reports-a-sent-write-as-not-applied",
     from: "Jepsen, unknown outcomes",
-    file: "client/dist/core/session/write-window.js",
+    file: "client/dist/core/connection/write-window.js",
     code: 'this.awaitsReply || this.isUncertain ? "unknown"',
     instead: 'this.awaitsReply ? "unknown"',
     seenBy: ["I18", "I14"],
@@ -189,7 +189,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "without-a-quorum-sent-writes-count-as-not-applied",
     from: "decision 39",
-    file: "client/dist/core/session/session-client.js",
+    file: "client/dist/core/connection/session-client.js",
     code: "new RequestError({ ...detailsOf(error), outcome })",
     instead: "new RequestError({ ...detailsOf(error), outcome: 'not-applied' })",
     seenBy: ["I18", "I14"],
@@ -342,7 +342,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-reconnected-watch-repeats-a-revision",
-    file: "client/dist/core/watch/watch.js",
+    file: "client/dist/core/watches/watch.js",
     code: "Math.max(this.#nextRevision, last + 1)",
     instead: "Math.max(this.#nextRevision, last)",
     seenBy: ["I23", "I24"],
@@ -350,7 +350,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-watch-reconnects-only-to-the-same-node",
-    file: "client/dist/core/watch/watch-router.js",
+    file: "client/dist/core/watches/watch-router.js",
     code: "this.#addresses.advance(this.#facts);",
     instead: "",
     seenBy: ["liveness", "I23"],
@@ -370,7 +370,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-lock-does-not-wait-for-earlier-clients",
     from: "etcd#11457",
-    file: "client/dist/core/claims/claim.js",
+    file: "client/dist/core/locks/claim.js",
     code: "oldestOf(state) === own.revision",
     instead: "true",
     seenBy: ["I25"],
@@ -380,7 +380,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-waiter-ignores-earlier-claims-in-its-watch",
     from: "decision 89",
-    file: "client/dist/core/claims/queue-watch.js",
+    file: "client/dist/core/locks/queue-watch.js",
     code: "waiter.revision === oldest",
     instead: "true",
     seenBy: ["I25"],

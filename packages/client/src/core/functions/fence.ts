@@ -1,0 +1,170 @@
+import type {
+  Compare,
+  Operation,
+  OperationResult,
+  TxnBranchOperation,
+} from "@holdfast/protocol/commands";
+import { type ByteString, type Revision, toByteString } from "@holdfast/protocol/runtime";
+import { linkSignals } from "../base/abort-signals.ts";
+import { invalidArgument, RequestError, rejected } from "../base/request-error.ts";
+import { textOf } from "../calls/entry.ts";
+import type { KeyPrefix } from "../calls/key-prefix.ts";
+import { contains, spanOf } from "../calls/key-selector.ts";
+import { type Comparison, revisionCheck, toCompares } from "../calls/operations.ts";
+import type { KnownRevision } from "./known-revision.ts";
+
+/** Maximum attempts for a write that keeps racing with a compaction. */
+const SENDS_MAX = 8;
+
+export const CLAIM_LOST = "claim lost: its lease expired or its key was deleted";
+export const CLAIM_RECOVERED =
+  "claim lost: a recovery may have discarded writes that its holder observed";
+
+/** The part of a lock or a leadership that its fence uses. */
+export interface FencedClaim {
+  readonly lease: {
+    readonly id: bigint;
+    readonly lost: AbortSignal;
+    lose(why: string): void;
+    checkTime(): void;
+  };
+  readonly key: Uint8Array;
+  /** The key's create revision. It increases with each new holder. */
+  readonly revision: Revision;
+  readonly known: KnownRevision;
+}
+
+/** Returns a comparison that matches as long as the claim exists. */
+export function guardOf({ key, revision, lease }: Omit<FencedClaim, "known">): Comparison {
+  return { key: Uint8Array.from(key), createRevision: revision, lease: lease.id };
+}
+
+/** Makes the cluster reject writes once a claim is lost (decision 77). */
+export class Fence {
+  /** Fires when the claim is lost, or that of the `store` through which it was acquired. */
+  readonly lost: AbortSignal;
+  readonly claim: FencedClaim;
+  /** The claim's full key, so that it applies in every namespace. */
+  readonly key: Uint8Array;
+  readonly compares: readonly Compare[];
+  /** Whether a range deletion leaves the claim's key. False below feature level 7. */
+  readonly isSpared: boolean;
+  readonly #clusterId: number;
+  #openWrites = 0;
+  #sharesLease = false;
+
+  constructor(
+    claim: FencedClaim,
+    cluster: { readonly clusterId: number; readonly sparesClaims: boolean },
+    prefix: KeyPrefix | undefined,
+    outer: Fence | undefined,
+  ) {
+    this.claim = claim;
+    this.#clusterId = cluster.clusterId;
+    this.isSpared = cluster.sparesClaims;
+    this.key = prefix?.key(claim.key) ?? claim.key;
+    this.compares = toCompares({ ...guardOf(claim), key: this.key });
+    this.lost =
+      outer === undefined ? claim.lease.lost : linkSignals(outer.lost, claim.lease.lost).signal;
+  }
+
+  /**
+   * Whether the holder must read its key before the release. The release would overtake a write
+   * that the function has not awaited, and it cannot tell the claim's key from others of its lease.
+   */
+  get needsRead(): boolean {
+    return this.#openWrites > 0 || this.#sharesLease;
+  }
+
+  noteWrite(operation: Operation, sent: Promise<unknown>): void {
+    this.#sharesLease ||= attachesTo(this.claim.lease.id, operation);
+    this.#openWrites++;
+    const end = (): void => void this.#openWrites--;
+    sent.then(end, end);
+  }
+
+  /** Whether the claim is still held, and has this full name. */
+  holds(clusterId: number, name: ByteString): boolean {
+    const key = toByteString(this.key);
+    const own = key.slice(0, key.lastIndexOf("/"));
+    return !this.lost.aborted && clusterId === this.#clusterId && own === name;
+  }
+}
+
+function attachesTo(lease: bigint, operation: Operation | TxnBranchOperation): boolean {
+  if (operation.kind !== "txn") return operation.kind === "put" && operation.lease === lease;
+  return [...operation.success, ...operation.failure].some((inner) => attachesTo(lease, inner));
+}
+
+/** Returns each fence once, with the newest claim last. */
+export function allFences(...lists: (readonly Fence[])[]): readonly Fence[] {
+  return [...new Set(lists.flat())].sort((a, b) => a.claim.revision - b.claim.revision);
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` if the operation could delete the key of a claim */
+export function checkDeletions(
+  fences: readonly Fence[],
+  operation: Operation | TxnBranchOperation,
+): void {
+  if (operation.kind === "txn")
+    for (const inner of [...operation.success, ...operation.failure]) checkDeletions(fences, inner);
+  if (operation.kind !== "delete-range") return;
+  const own = fences.find(
+    ({ key, isSpared }) =>
+      !(isSpared && operation.sparesClaims) && contains(spanOf(operation), toByteString(key)),
+  );
+  if (own === undefined) return;
+  throw invalidArgument(
+    `this would delete ${JSON.stringify(textOf(own.key))}, the key of the enclosing lock or election; return from the function to release it, and below cluster version 7 keep its name outside the ranges that you delete`,
+  );
+}
+
+/**
+ * Sends a write that takes effect only while all claims exist.
+ *
+ * @param fences at least one
+ * @throws RequestError `LEASE_LOST`, `INVALID_ARGUMENT`
+ */
+export async function writeFenced(
+  fences: readonly Fence[],
+  operation: Operation,
+  send: (guarded: Operation) => Promise<OperationResult>,
+): Promise<OperationResult> {
+  const { claim, key } = fences.at(-1) as Fence;
+  const { lease, known } = claim;
+  const compares = fences.flatMap((fence) => fence.compares);
+  const sendGuarded = (success: readonly TxnBranchOperation[]): Promise<OperationResult> => {
+    const sent = send({ kind: "txn", compares, success, failure: [] });
+    for (const fence of fences) fence.noteWrite(operation, sent);
+    return sent;
+  };
+  checkDeletions(fences, operation);
+  for (let sends = 1; ; sends++) {
+    const lost = fences.find((fence) => fence.lost.aborted)?.lost;
+    if (lost !== undefined) throw fencedError(lost.reason);
+    const before = known.beforeRequest();
+    const success = [operation as TxnBranchOperation, revisionCheck(key, before.revision)];
+    const result = await sendGuarded(success);
+    if (result.kind === "txn" && result.succeeded) {
+      before.continuesTo(result.revision);
+      return result.responses[0] as OperationResult;
+    }
+    // The result of a failed comparison is so small that a session always stores it.
+    if (result.kind === "txn") lease.lose(CLAIM_LOST);
+    else if (compactRevisionOf(result) <= before.revision) return result;
+    else if (before.jumpsTo(result.revision)) lease.lose(CLAIM_RECOVERED);
+    else if (sends === SENDS_MAX) return result;
+    else before.continuesTo(result.revision);
+  }
+}
+
+export function fencedError(cause: RequestError): RequestError {
+  const message = `this write belongs to a function whose lock or leadership is no longer held (${cause.message}); await all writes inside the function, and set ttlSeconds higher than the longest pause. For a write that needs no lock, such as a cleanup, use store.unfenced((keys) => …), and write through keys`;
+  return new RequestError({ ...rejected("LEASE_LOST", message), cause });
+}
+
+/** 0 unless a compaction has caused the result. */
+function compactRevisionOf(result: OperationResult): number {
+  const failure = result.kind === "failed" ? result.failure : undefined;
+  return failure?.reason === "compacted" ? failure.compactRevision : 0;
+}
