@@ -1009,9 +1009,6 @@ importers:
       '@grpc/proto-loader':
         specifier: 'catalog:'
         version: 0.8.1
-      '@opentelemetry/api':
-        specifier: 'catalog:'
-        version: 1.10.0
       '@types/node':
         specifier: 26.6.13
         version: 26.6.13
@@ -1042,9 +1039,6 @@ importers:
       vite:
         specifier: 8.4.6
         version: 8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1)
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
 
   test:
     devDependencies:

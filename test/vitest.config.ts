@@ -135,13 +135,18 @@ const GROUPS: readonly Group[] = [
   },
 ];
 
-/** Tests run from source: this export condition maps every workspace package to src/. */
-const resolve = { conditions: ["@holdfast/source"] };
+/**
+ * `holdfast` exports its bundle, for the programs that tests start. The tests themselves import its
+ * source, which shares its classes with the other packages.
+ */
+const alias = [
+  { find: /^holdfast$/, replacement: `${ROOT}packages/holdfast/src/index.ts` },
+  { find: /^holdfast\/(\w+)$/, replacement: `${ROOT}packages/holdfast/src/$1.ts` },
+];
 
 const projects = GROUPS.map(
   ({ env, ...group }, index): TestProjectInlineConfiguration => ({
-    resolve,
-    ssr: { resolve },
+    resolve: { alias },
     plugins: [mutantPlugin()],
     test: {
       exclude: [

@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 26, package-manager-cache: false }
-      # The lint reads the generated sources and the built types.
+      # The lint reads the generated sources.
       - run: node scripts/build/install.mjs && npm run build
       - run: npm run lint
 

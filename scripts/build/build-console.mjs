@@ -41,7 +41,6 @@ async function buildConsole() {
     root: SOURCE,
     base: "/console/",
     resolve: {
-      conditions: ["@holdfast/source", "module", "browser", "production"],
       // The other build compiles functions, which the content security policy forbids.
       alias: { "msgpackr/unpack": "msgpackr/unpack-no-eval" },
     },

@@ -1,4 +1,4 @@
-// Bundles the command from dist/: a node starts faster if it loads a dozen files instead of a
+// Bundles the command: a node starts faster if it loads a dozen files instead of a
 // thousand (decision 12).
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
 import { COMPILE_AT_LOAD } from "../../packages/holdfast/bin/load-bundle.mjs";
 import { dependencyDirectory, root, withSlashes } from "../source-files.mjs";
-import { bundlerCheck } from "./bundler-check.mjs";
+import { bundlerCheck, TARGET } from "./bundler-check.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { CONSOLE_PACKAGES, licensesOf, packagesOf } from "./licenses-of.mjs";
 
@@ -43,7 +43,7 @@ const filesOfPackages = {
   name: "files-of-packages",
   transform(code, nativeId) {
     const id = withSlashes(nativeId);
-    if (id.endsWith("/auth/dist/hash-thread.js")) {
+    if (id.endsWith("/auth/src/hash-thread.ts")) {
       return code.replace('"bcryptjs"', '"./files/bcryptjs/umd/index.js"');
     }
     const [, directory, name, path] =
@@ -72,11 +72,12 @@ const OTEL_API = "@opentelemetry/api";
 const applicationsTraces = {
   name: "applications-traces",
   transform(code, id) {
-    if (!withSlashes(id).endsWith("/client/dist/node/call-spans.js")) return undefined;
+    if (!withSlashes(id).endsWith("/client/src/node/call-spans.ts")) return undefined;
     const load = `(() => { try { return ${HIDDEN_REQUIRE}("${OTEL_API}"); } catch { return bundled; } })()`;
     const changed = code.replace(
       new RegExp(`^import (\\{[^}]*\\}) from "${OTEL_API}";`, "m"),
-      (_, names) => `import * as bundled from "${OTEL_API}"; const ${names} = ${load};`,
+      (_, names) =>
+        `import * as bundled from "${OTEL_API}"; const ${names.replace(/\btype \w+,?/g, "")} = ${load};`,
     );
     if (changed === code) throw new Error(`${id} no longer imports ${OTEL_API}`);
     return changed;
@@ -100,7 +101,7 @@ function escapeNonAscii(code, path) {
 
 /** The packages whose code runs between the crash of a leader and the next write. */
 const FAILOVER_PACKAGES =
-  /\/packages\/(raft|storage|transport|store\/(api|keyspaces|replica|replica-host|state-machine))\/dist\//;
+  /\/packages\/(raft|storage|transport|store\/(api|keyspaces|replica|replica-host|state-machine))\/src\//;
 
 /**
  * Whether more than a third of a file's modules belong to these packages. The other files consist
@@ -112,8 +113,8 @@ function runsInFailover(moduleIds) {
   );
 }
 
-const TOOLS = /\/packages\/testing\/[^/]+\/dist\//;
-const SERVING = /\/packages\/(ops\/cli|store\/(embedded|server))\/dist\//;
+const TOOLS = /\/packages\/testing\/[^/]+\/src\//;
+const SERVING = /\/packages\/(ops\/cli|store\/(embedded|server))\/src\//;
 
 /** Throws if a file of the store loads a tool, other than with `import()` in the tool's command. */
 function checkToolsAreApart(chunks) {
@@ -133,17 +134,17 @@ const build = { version, commit: findCommit(root) };
 
 const bundle = await rolldown({
   input: [
-    "../ops/cli/dist/main.js",
-    "dist/index.js",
-    "dist/keyv.js",
-    "dist/unstorage.js",
-    "dist/testing.js",
-    "../store/embedded/dist/member-thread.js",
+    "../ops/cli/src/main.ts",
+    "src/index.ts",
+    "src/keyv.ts",
+    "src/unstorage.ts",
+    "src/testing.ts",
+    "../store/embedded/src/member-thread.ts",
   ].map(at),
   platform: "node",
   external: NATIVE_PACKAGES,
   // packages/shared/base/src/build.ts reads it.
-  transform: { define: { HOLDFAST_BUILD: JSON.stringify(build) } },
+  transform: { target: TARGET, define: { HOLDFAST_BUILD: JSON.stringify(build) } },
   plugins: [filesOfPackages, applicationsTraces],
   // The packages' index files form cycles of chunks, which rule out this optimization.
   experimental: { chunkOptimization: { avoidRedundantChunkLoads: false } },

@@ -9,9 +9,12 @@ import { root } from "../source-files.mjs";
  * both packages declare the classes of the SDK.
  */
 const HIDDEN_MEMBER = /^\s*(#private|protected .*);\n/gm;
+/** The generator keeps this keyword, which means nothing to a caller. */
+const OVERRIDE = /(?<=^\s+)override /gm;
 
 /**
- * Bundles declarations of the build. Returns the `fileName` and the `code` of each resulting file.
+ * Bundles the declarations of source files. Returns the `fileName` and the `code` of each resulting
+ * file.
  */
 export async function bundleTypes(input) {
   const build = await rolldown({
@@ -26,11 +29,14 @@ export async function bundleTypes(input) {
   });
   const { output } = await build.generate({ format: "es" });
   await build.close();
-  return output.map(({ fileName, code }) => ({ fileName, code: code.replace(HIDDEN_MEMBER, "") }));
+  return output.map(({ fileName, code }) => ({
+    fileName,
+    code: code.replace(HIDDEN_MEMBER, "").replace(OVERRIDE, ""),
+  }));
 }
 
 /** Writes the bundled declarations of entry points of `packages/<source>` into `directory`. */
 export async function writeTypes(source, entries, directory) {
-  const files = await bundleTypes(entries.map((name) => `packages/${source}/dist/${name}.d.ts`));
+  const files = await bundleTypes(entries.map((name) => `packages/${source}/src/${name}.ts`));
   for (const { fileName, code } of files) writeFileSync(join(directory, fileName), code);
 }

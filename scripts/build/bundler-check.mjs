@@ -1,3 +1,6 @@
+/** The syntax of the bundles. Not every bundler that applications use can parse `using`. */
+export const TARGET = "es2025";
+
 /**
  * Returns the banner for the entry points of a package. In an ES module from esbuild, each
  * `require` of a module of Node fails, with a message that names no remedy.

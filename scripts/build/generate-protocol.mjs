@@ -1,7 +1,7 @@
 // Generates the TypeScript types and the code of the messages in proto/, in
 // packages/shared/protocol/src/generated.
 import { execFileSync } from "node:child_process";
-import { readdirSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
@@ -38,6 +38,10 @@ execFileSync(
   ],
   { cwd: root, stdio: ["ignore", "ignore", "inherit"] },
 );
+// Some of these files have unused imports, which the compiler would report.
+for (const path of globSync("**/*.ts", { cwd: generated }).map((name) => join(generated, name))) {
+  writeFileSync(path, `// @ts-nocheck\n${readFileSync(path, "utf8")}`);
+}
 
 // At each start, `@grpc/proto-loader` would take some 100 ms of CPU time to parse the files and
 // compile functions.

@@ -1,6 +1,6 @@
-// Checks that packages import only lower packages, and that package.json and tsconfig.json list
-// exactly the imported ones. Also checks that each package has a short README, a source file
-// for each entry point, and its tests in the right place, and that the SDK's folders form layers.
+// Checks that packages import only lower packages, and that package.json lists exactly the imported
+// ones. Also checks that each package has a short README and its tests in the right place, and that
+// the SDK's folders form layers.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join, posix } from "node:path";
 import { importsOf, packageDirectories, readJson, root, sourceFiles } from "../source-files.mjs";
@@ -139,7 +139,7 @@ const problems = [...directories]
 
 for (const [row, name] of rows.entries()) {
   const directory = directories.get(name);
-  const { dependencies, devDependencies, exports } = readJson(`${directory}/package.json`);
+  const { dependencies, devDependencies } = readJson(`${directory}/package.json`);
   const allowed = MAY_IMPORT[name];
   const inSource = new Set();
   const inTests = new Set();
@@ -157,20 +157,12 @@ for (const [row, name] of rows.entries()) {
   }
   const lower = [...rows.slice(0, row), "testkit"];
   const declared = packagesIn(dependencies);
-  const referenced = referencesOf(directory, "tsconfig.json");
   problems.push(
     ...readmeProblems(`${directory}/README.md`),
-    ...missingEntryPoints(directory, exports),
     ...beyond(allowed, lower, (one) => `the row of ${name} names ${one}, which is not lower`),
     ...beyond(inTests, lower, (one) => `tests in ${directory} import ${one}, which is not lower`),
     ...beyond(inSource, declared, (one) => `${directory}/package.json does not list ${one}`),
     ...beyond(declared, inSource, (one) => `${directory}/package.json lists ${one}, not imported`),
-    ...beyond(inSource, referenced, (one) => `${directory}/tsconfig.json does not list ${one}`),
-    ...beyond(
-      referenced,
-      inSource,
-      (one) => `${directory}/tsconfig.json lists ${one}, not imported`,
-    ),
     ...beyond(
       inTests,
       [...declared, ...packagesIn(devDependencies)],
@@ -216,27 +208,6 @@ function dependenciesOf(name) {
     for (const next of packagesIn(dependencies)) found.add(next);
   }
   return found;
-}
-
-/** The packages that a TypeScript project references, directly or through its subprojects. */
-function referencesOf(directory, project) {
-  const { references = [] } = readJson(`${directory}/${project}`);
-  return references.flatMap(({ path }) =>
-    path.startsWith("../")
-      ? basename(path.replace(/\/tsconfig[^/]*$/, ""))
-      : referencesOf(directory, path),
-  );
-}
-
-/**
- * An incremental build does not notice a deleted entry point, because its old output stays in
- * dist/.
- */
-function missingEntryPoints(directory, exports = {}) {
-  return Object.values(exports)
-    .flatMap((conditions) => conditions["@holdfast/source"] ?? [])
-    .filter((source) => !existsSync(join(root, directory, source)))
-    .map((source) => `${directory}/package.json exports ${source}, which does not exist`);
 }
 
 /** A test in src/ has the name of the one file that it tests. All other tests are in test/. */

@@ -21,7 +21,7 @@ const entries = [
 const SOURCE_FILE = /[\w*]\.(tsx?|mjs|md|proto|txt|sh|go|grit)$/;
 const IN_A_PACKAGE = /\/(src|test)(\/|$)/;
 /** What the build and the benchmark write. */
-const OUTPUT = /(^|\/)(node_modules|dist|bundle|generated|tables\.md)(\/|$)/;
+const OUTPUT = /(^|\/)(node_modules|bundle|generated|tables\.md)(\/|$)/;
 
 const FAILURES_PAGE = "docs/guides/troubleshoot.md";
 const failureRows = new Set(rowsOf(FAILURES_PAGE, "failure"));

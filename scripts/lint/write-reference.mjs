@@ -1,6 +1,6 @@
 // write-reference.mjs [--check]
-// Writes the API reference from the built declarations and their docstrings. TypeDoc would need the
-// compiler's JavaScript API, which TypeScript 7 lacks.
+// Writes the API reference from the bundled declarations and their docstrings. TypeDoc would need
+// the compiler's JavaScript API, which TypeScript 7 lacks.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "rolldown/utils";
@@ -9,10 +9,10 @@ import { root } from "../source-files.mjs";
 
 const PAGE = "docs/reference/api.md";
 const ENTRIES = {
-  holdfast: "packages/holdfast/dist/index.d.ts",
-  "holdfast/testing": "packages/holdfast/dist/testing.d.ts",
-  "holdfast/keyv": "packages/holdfast/dist/keyv.d.ts",
-  "holdfast/unstorage": "packages/holdfast/dist/unstorage.d.ts",
+  holdfast: "packages/holdfast/src/index.ts",
+  "holdfast/testing": "packages/holdfast/src/testing.ts",
+  "holdfast/keyv": "packages/holdfast/src/keyv.ts",
+  "holdfast/unstorage": "packages/holdfast/src/unstorage.ts",
 };
 const KINDS = ["TSDeclareFunction", "ClassDeclaration", "VariableDeclaration"];
 const HEAD = `# API reference

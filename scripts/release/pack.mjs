@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 import { spawnSync } from "cross-spawn";
 import { rolldown } from "rolldown";
 import { writeTypes } from "../build/bundle-types.mjs";
-import { bundlerCheck } from "../build/bundler-check.mjs";
+import { bundlerCheck, TARGET } from "../build/bundler-check.mjs";
 import { licensesOf, packagesOf } from "../build/licenses-of.mjs";
 import { dependencyDirectory, root } from "../source-files.mjs";
 
@@ -52,7 +52,7 @@ async function writeClient(directory) {
   const from = join(root, "packages/client");
   const { name, version, description, sideEffects } = read("packages/client/package.json");
   const output = await bundle(
-    CLIENT_ENTRIES.map((entry) => join(from, `dist/${entry}.js`)),
+    CLIENT_ENTRIES.map((entry) => join(from, `src/${entry}.ts`)),
     directory,
   );
   cpSync(join(root, "proto"), join(directory, "proto"), { recursive: true });
@@ -77,7 +77,7 @@ async function writeClient(directory) {
 
 /** Fills `directory` with the chart's controller, which only the container image installs. */
 async function writeController(directory) {
-  const input = join(root, "packages/ops/kubernetes-controller/dist/main.js");
+  const input = join(root, "packages/ops/kubernetes-controller/src/main.ts");
   // All of these are optional.
   const external = ["@node-rs/crc32", "koffi", "msgpackr-extract"];
   const build = await rolldown({ cwd: root, input, platform: "node", external });
@@ -124,7 +124,8 @@ async function writeClientTypes(directory) {
 async function bundle(input, directory) {
   const external = [/^node:/, ...Object.keys(CLIENT_DEPENDENCIES)];
   const checks = { pluginTimings: false };
-  const build = await rolldown({ cwd: root, input, platform: "node", external, checks });
+  const transform = { target: TARGET };
+  const build = await rolldown({ cwd: root, input, platform: "node", external, checks, transform });
   const { output } = await build.write({
     dir: directory,
     format: "cjs",

@@ -28,7 +28,7 @@ test("the example of a collection compiles under strict", async () => {
   // Only a file inside the repository finds the packages.
   const file = `node_modules/.sdk-guide-${process.pid}.mts`;
   onTestFinished(() => rm(new URL(file, ROOT)));
-  const store = 'declare const store: import("@holdfast/client").Holdfast;';
+  const store = 'declare const store: import("../packages/holdfast/bundle/index.js").Holdfast;';
   await writeFile(new URL(file, ROOT), `${store}\n${code}`);
   const flags = "--ignoreConfig --noEmit --strict --skipLibCheck --module nodenext --types node";
 

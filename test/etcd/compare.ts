@@ -38,7 +38,7 @@ interface Plan {
 }
 
 /** Runs `npm run compare`. Resolves with the exit status. */
-export async function main(args: readonly string[]): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
   const plan = planOf(args);
   if (plan === undefined) {
     show(USAGE);
@@ -128,3 +128,5 @@ async function timed(run: () => Promise<boolean>): Promise<boolean> {
 function show(text: string): void {
   process.stdout.write(`${text}\n`);
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

@@ -82,8 +82,8 @@ test("transfers, counters and mirrors keep their invariants while the leader and
 test.each(["a-transaction-ignores-changed-keys", "a-transaction-ignores-deletions-in-a-range"])(
   "the checks detect the mutant %s",
   async (name) => {
-    const { file = "", code: line, instead } = MUTANTS.find((one) => one.name === name) ?? {};
-    const source = `packages/${file.replace(/dist(.*)js$/, "src$1ts")}`;
+    const { file, code: line, instead } = MUTANTS.find((one) => one.name === name) ?? {};
+    const source = `packages/${file}`;
     // Vite would take a dot for the start of the file's extension.
     const mutation = encodeURIComponent(JSON.stringify({ file: source, line, instead })).replaceAll(
       ".",

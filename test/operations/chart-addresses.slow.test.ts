@@ -9,8 +9,8 @@ const TEMPLATE = new URL(
   "../../cluster-configs/helm/holdfast/templates/_helpers.tpl",
   import.meta.url,
 );
-const LISTENERS = new URL("../../packages/shared/base/dist/node/listeners.js", import.meta.url);
-const BASE = new URL("../../packages/shared/base/dist/index.js", import.meta.url);
+const LISTENERS = new URL("../../packages/shared/base/src/node/listeners.ts", import.meta.url);
+const BASE = new URL("../../packages/shared/base/src/index.ts", import.meta.url);
 
 /** Listens on the first `count` addresses of a pod, and returns the hosts at which all respond. */
 async function reachedHosts(count: number, prefix: readonly string[] = []): Promise<string[]> {

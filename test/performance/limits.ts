@@ -10,7 +10,7 @@ import { type Row, show } from "./report.ts";
 const IN_CHECKOUT = { cwd: THIS_CHECKOUT, encoding: "utf8" } as const;
 
 export async function measureCore(): Promise<readonly Row[]> {
-  const output = execFileSync(process.execPath, ["packages/raft/dist/bench/main.js"], IN_CHECKOUT);
+  const output = execFileSync(process.execPath, ["packages/raft/bench/main.ts"], IN_CHECKOUT);
   const measured = [JSON.parse(output).medianPerSecond];
   return [{ title: "commits/s of entries of 128 bytes", measured, target: { atLeast: 300_000 } }];
 }

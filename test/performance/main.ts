@@ -191,7 +191,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
 const USAGE_ERROR = 64;
 
 /** Runs `npm run bench`. Resolves with the exit status: 1 if a row misses its target. */
-export async function main(args: readonly string[]): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
   try {
     const { values: given, positionals } = parse(args);
     if (given.help || args.length === 0) {
@@ -242,3 +242,5 @@ ${options.join("\n")}
 With --tls, --cold, --rtt, --nodes or --memory, both stores start with etcd's flags and get random
 bytes. The rows then are those for distant members, or else large values, snapshots and restarts.`;
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

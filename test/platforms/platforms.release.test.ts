@@ -114,10 +114,9 @@ test("on Windows, the repository builds and passes four-uses.test.ts", {
   ];
   await run("npx", ["--yes", packageManager, "install", ...flags], { cwd });
   // An installation on Linux creates no `.cmd` shims.
-  const build = scripts.build.replace("tsc ", "node node_modules/typescript/bin/tsc ");
   const vitest = "node node_modules/vitest/vitest.mjs run --config test/vitest.config.ts four-uses";
 
-  const { code, output } = await runIn(cwd, ["wine", "cmd", "/c", `${build} && ${vitest}`]);
+  const { code, output } = await runIn(cwd, ["wine", "cmd", "/c", `${scripts.build} && ${vitest}`]);
 
   expect(output).toMatch(/^4 passed, 0 failed/m);
   expect(code).toBe(0);

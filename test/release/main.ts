@@ -38,7 +38,7 @@ const SAMPLE_SECONDS_MAX = 100;
 const RECENT_SECONDS = 6 * 3600;
 
 /** Runs `npm run test:release`. Resolves with the exit status. */
-export async function main(args: readonly string[]): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
   const results = new Results(ROOT, RESULTS);
   const release = new ReleaseRun({ results, build: BUILD, print });
   switch (args.join(" ")) {
@@ -103,3 +103,5 @@ function exitStatus(hasSucceeded: boolean): number {
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

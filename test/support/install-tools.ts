@@ -31,7 +31,7 @@ apt-get update -qq
 apt-get install -y -qq --no-install-recommends "$@"`;
 
 /** Runs `npm run install:tools`. Resolves with the exit status. */
-export async function main(names: readonly string[]): Promise<number> {
+async function main(names: readonly string[]): Promise<number> {
   if (names.length === 0 || !names.every((name) => Object.hasOwn(TOOLS, name))) {
     process.stdout.write(USAGE);
     return names.includes("--help") ? 0 : 64;
@@ -79,3 +79,5 @@ function installFromConda(name: string, program: string): void {
 function run([program = "", ...args]: readonly string[]): void {
   execFileSync(program, args, { stdio: "pipe" });
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

@@ -122,9 +122,7 @@ test("a link can lose a share of its packets, or have little bandwidth", async (
 /** Opens a network and runs a process in it. */
 const OWNER_SCRIPT = `
   import { spawn } from "node:child_process";
-  import { sourceServer } from "./scripts/test/run-from-source.mjs";
-  const vite = await sourceServer();
-  const { PrivateNetwork } = await vite.ssrLoadModule("/test/support/private-network.ts");
+  import { PrivateNetwork } from "./test/support/private-network.ts";
   const network = await PrivateNetwork.open(1);
   const [{ ip, enter }] = network.hosts;
   const [program, ...args] = [...enter, "sleep", "600"];

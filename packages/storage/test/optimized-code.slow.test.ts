@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
  * (decision 51).
  */
 const PROGRAM = `
-import { loadSnappy, snappyUncompress } from "${new URL("../dist/level/snappy.js", import.meta.url)}";
+import { loadSnappy, snappyUncompress } from "${new URL("../src/level/snappy.ts", import.meta.url)}";
 loadSnappy();
 // One literal of 64 KiB.
 const block = Buffer.concat([Buffer.from("808004f4ffff", "hex"), Buffer.alloc(65536)]);

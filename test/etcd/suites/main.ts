@@ -53,7 +53,7 @@ interface Settings {
 type Cases = ReadonlyMap<string, Outcome>;
 
 /** Resolves with the exit status: 1 after an unexpected failure or pass, 2 for wrong arguments. */
-export async function main(args: readonly string[]): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args: [...args],
     options: OPTIONS,
@@ -177,3 +177,5 @@ function tally(outcomes: readonly Outcome[]): string {
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

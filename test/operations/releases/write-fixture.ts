@@ -1,4 +1,4 @@
-// node scripts/test/run-from-source.mjs test/operations/releases/write-fixture.ts VERSION
+// node test/operations/releases/write-fixture.ts VERSION
 // Run this once for each new release. Never write the fixture of a release again.
 import { execFileSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
@@ -17,7 +17,7 @@ const DAY_MS = 86_400_000;
 /** The lease and the key with a TTL must outlive the fixture. */
 const TTL_SECONDS = 100 * 365 * 86_400;
 
-export async function main([version]: readonly string[]): Promise<number> {
+async function main([version]: readonly string[]): Promise<number> {
   const release = RELEASES.find((one) => one.version === version);
   if (release === undefined) throw new Error(`add version ${version} to RELEASES first`);
   if (!(await installTools([toolNameOf(release)]))) return 1;
@@ -86,3 +86,5 @@ async function write(client: Holdfast, place: string) {
   };
   return { default: await writeTo("default"), [KEYSPACE]: await writeTo(KEYSPACE) };
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

@@ -1,4 +1,4 @@
-// node scripts/test/run-from-source.mjs test/operations/releases/write-killed-fixture.ts VERSION
+// node test/operations/releases/write-killed-fixture.ts VERSION
 // Run this once for each new release. Never write the fixture of a release again.
 import { deepStrictEqual } from "node:assert";
 import { execFileSync } from "node:child_process";
@@ -28,7 +28,7 @@ import { writeSixthLevel } from "./sixth-level-writes.ts";
 /** The leases must outlive the fixture. */
 const TTL = 100 * 365 * 86_400;
 
-export async function main([version]: readonly string[]): Promise<number> {
+async function main([version]: readonly string[]): Promise<number> {
   const release = [...RELEASES, ...DEVELOPMENT_BUILDS].find((one) => one.version === version);
   if (release === undefined) throw new Error(`add version ${version} to RELEASES first`);
   if (!(await installTools([toolNameOf(release)]))) return 1;
@@ -215,3 +215,5 @@ async function writeRound(client: Etcd3, round: string): Promise<void> {
   if (round.startsWith("fourth"))
     await client.kv.compact({ revision: Number(header.revision) - 25 });
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

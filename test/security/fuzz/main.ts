@@ -24,7 +24,7 @@ const FAILURES = join(tmpdir(), "holdfast-fuzz");
 const RUN_INPUTS = 200;
 
 /** Runs `npm run fuzz`. Resolves with the exit status. */
-export async function main(args: readonly string[]): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
   const { values: given } = parseArgs({
     args: [...args],
     options: {
@@ -140,3 +140,5 @@ function save(target: FuzzTarget, input: Uint8Array): string {
 function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
+
+if (import.meta.main) process.exit(await main(process.argv.slice(2)));

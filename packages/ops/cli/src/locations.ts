@@ -1,9 +1,12 @@
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { IS_BUNDLED } from "@holdfast/base";
 import { repositoryUrl } from "@holdfast/base/node";
 
-/** The program that starts a node. The path is valid only from the bundle, and from its copies. */
-export const COMMAND_PATH: string = fileURLToPath(new URL("../bin/holdfast.mjs", import.meta.url));
+/** The program that starts a node. A command that runs from source starts its nodes from source. */
+export const COMMAND_PATH: string = fileURLToPath(
+  new URL(IS_BUNDLED ? "../bin/holdfast.mjs" : "main.ts", import.meta.url),
+);
 
 /**
  * Makes the names of pages, such as `docs/guides/security.md`, absolute paths unless they are valid

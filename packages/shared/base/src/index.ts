@@ -2,7 +2,7 @@ export type { AbortSignalLike } from "./abort.ts";
 export { assert, assertNever, InvariantViolation } from "./assert.ts";
 export { backoffMs } from "./backoff.ts";
 export { BoundedMap } from "./bounded-map.ts";
-export { BUILD, buildName, ETCD_VERSION } from "./build.ts";
+export { BUILD, buildName, ETCD_VERSION, IS_BUNDLED } from "./build.ts";
 export { BytePool, type Grant, type PoolOwner, type Reservation } from "./byte-pool.ts";
 export {
   type ByteString,

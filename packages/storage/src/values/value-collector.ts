@@ -56,11 +56,12 @@ export class ValueCollector {
     if (!this.#hasDeadValues() && !this.#hasDeadRows()) return;
     const { clock, limits } = this.#deps;
     const deletedBefore = this.#deletedBytes;
-    this.#cancel = clock.timer(limits.collectionDelayMs, async () => {
+    const collect = async (): Promise<void> => {
       await this.#collect(deletedBefore).catch((failure: unknown) => this.#failed(failure));
       this.#cancel = undefined;
       this.check();
-    });
+    };
+    this.#cancel = clock.timer(limits.collectionDelayMs, () => void collect());
   }
 
   /** Compacts LevelDB and collects the value files now. See {@link Engine.compact}. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { SeededRandom, Semaphore, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
-import { nodeFiles, openLevelEngine, ValueEngine } from "../../dist/index.js";
+import { nodeFiles, openLevelEngine, ValueEngine } from "../../src/index.ts";
 
 const KIB = 1024;
 const KEYS = 200;

@@ -1,4 +1,4 @@
-// Writes to the built log and state store until it is killed, and prints a line for each
+// Writes to the log and state store until it is killed, and prints a line for each
 // acknowledged write: "started", "log <last index> <term> <vote>", "state <index>". Arguments:
 // directory, seed, and "early" to print each line before the write, which the parent must detect.
 import { writeSync } from "node:fs";
@@ -10,7 +10,7 @@ import {
   StateDirectories,
   StateStore,
   WriteAheadLog,
-} from "../../dist/index.js";
+} from "../../src/index.ts";
 
 const [directory, seed, early] = process.argv.slice(2);
 const random = new SeededRandom(Number(seed));

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 
-const STORAGE = new URL("../../dist/index.js", import.meta.url).href;
+const STORAGE = new URL("../../src/index.ts", import.meta.url).href;
 /** Each batch fills the memtable, so that the next one begins a log. */
 const WRITER = `
   import { accessSync } from "node:fs";

@@ -23,7 +23,6 @@ import { showSpreadLeaders, showSpreadReplicas } from "./practices/spreading.ts"
 import { runScenario } from "./run-scenario.ts";
 import { readScenario, scenarioPath } from "./scenario.ts";
 
-/** The path is correct from `dist/` and from the command's bundle. */
 const DEPLOY_PAGE = repositoryUrl("docs/guides/deploy.md");
 
 /** The practices of each chapter, in the order of `docs/guides/resilience.md`. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
-const COMMAND_PATH = fileURLToPath(new URL("../dist/command/main.js", import.meta.url));
+const COMMAND_PATH = fileURLToPath(new URL("../src/command/main.ts", import.meta.url));
 /** A simulated violation within a few seconds. */
 const MUTANT = ["--mutant", "a-new-leader-expires-all-leases"];
 const SEEDS_MAX = 60;

@@ -6,7 +6,7 @@ import { drawPlan } from "../src/plan/plan.ts";
 
 const PACKAGES = new URL("../../../", import.meta.url);
 
-test.each(MUTANTS)("the code of $name occurs once in the built file", (mutant) => {
+test.each(MUTANTS)("the code of $name occurs once in its file", (mutant) => {
   const source = readFileSync(new URL(mutant.file, PACKAGES), "utf8");
 
   expect(mutated(source, mutant)).not.toBe(source);

@@ -6,7 +6,7 @@ import { Subprocess } from "./subprocess.ts";
 /** Prints ten ports, and keeps running. All copies start their search at the same port. */
 const CHOOSE = `
 Math.random = () => 0;
-const { freePorts } = await import("${new URL("../dist/free-ports.js", import.meta.url)}");
+const { freePorts } = await import("${new URL("../src/free-ports.ts", import.meta.url)}");
 console.log((await freePorts(10)).join());
 setInterval(() => undefined, 1000);`;
 

@@ -30,9 +30,7 @@ export async function startChildPeer(identity: PeerIdentity, port: number): Prom
   const reports: ChildReport[] = [];
   child.on("message", (report: ChildReport) => reports.push(report));
   await until(() => reports.length > 0 || child.exitCode !== null, "the child starts", 15_000);
-  if (reports.length === 0) {
-    throw new Error("the child process did not start; it needs the built packages: npm run build");
-  }
+  if (reports.length === 0) throw new Error("the child process did not start");
   return {
     process: child,
     port: reports[0]?.port ?? 0,

@@ -1,6 +1,6 @@
 import { IS_BUNDLED } from "../build.ts";
 
-/** The bundle is in `packages/holdfast/bundle`, and this file in `src/node` or `dist/node`. */
+/** The bundle is in `packages/holdfast/bundle`, and this file in `src/node`. */
 const ROOT = IS_BUNDLED ? "../../../" : "../../../../../";
 
 /**

@@ -90,7 +90,11 @@ export class NodeCopy {
   }
 
   async close(): Promise<void> {
-    await this.log.close().finally(() => this.#identity.close());
+    try {
+      await this.log.close();
+    } finally {
+      await this.#identity.close();
+    }
   }
 }
 

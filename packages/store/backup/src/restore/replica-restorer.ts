@@ -80,7 +80,11 @@ export class ReplicaRestorer {
 
   async close(): Promise<void> {
     await this.#batches.idle();
-    await this.#engine.close().finally(() => this.#disk.close());
+    try {
+      await this.#engine.close();
+    } finally {
+      await this.#disk.close();
+    }
   }
 }
 

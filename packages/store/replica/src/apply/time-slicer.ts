@@ -64,7 +64,7 @@ export class TimeSlicer {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#eventLoop.next().then(() => this.#nextIteration());
+    void this.#eventLoop.next().then(() => this.#nextIteration());
   }
 
   async #nextIteration(): Promise<void> {

@@ -52,11 +52,12 @@ function endAt(
   clock: Clock,
   isWithdrawn: () => Promise<boolean>,
 ): void {
+  const check = async (): Promise<void> => {
+    if (Date.now() >= wallMs || (await isWithdrawn())) call.fail(STOPPED);
+    else if (!call.isOver) cancel = wait();
+  };
   const wait = () =>
-    clock.timer(Math.min(Math.max(0, wallMs - Date.now()), CHECK_MS), async () => {
-      if (Date.now() >= wallMs || (await isWithdrawn())) call.fail(STOPPED);
-      else if (!call.isOver) cancel = wait();
-    });
+    clock.timer(Math.min(Math.max(0, wallMs - Date.now()), CHECK_MS), () => void check());
   let cancel = wait();
   for (const end of ["error", "finish", "cancelled"]) call.once(end, () => cancel());
 }

@@ -110,7 +110,7 @@ class Play {
     const startRevision = back < 0 ? 0 : Math.max(1, revision - back + 2);
     const rest = { ...options, rangeEnd: bytes(range.end), startRevision };
     const request = watch(KEYS[range.at] as string, rest);
-    open.stream.create(request);
+    void open.stream.create(request);
     const response = open.client.answers.at(-1);
     const from = startRevision === 0 ? revision + 1 : startRevision;
     if (response?.kind === "created")

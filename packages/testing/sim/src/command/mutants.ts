@@ -17,9 +17,8 @@ import { UsageError } from "./usage.ts";
 
 /** The environment variable with the patch of a process, which `mutant-hooks.ts` inserts. */
 const VARIABLE = "HOLDFAST_SIM_MUTANT";
-/** Mutants patch the compiled files. */
-const COMMAND_PATH = fileURLToPath(new URL("../../dist/command/main.js", import.meta.url));
-const HOOKS = new URL("../../dist/command/mutant-hooks.js", import.meta.url).href;
+const COMMAND_PATH = fileURLToPath(new URL("main.ts", import.meta.url));
+const HOOKS = new URL("mutant-hooks.ts", import.meta.url).href;
 
 /** Selects the `index`th of every `count` mutants. `index` starts at 1. */
 export interface Shard {

@@ -27,7 +27,7 @@ const LONG_LIVED: NonNullable<Mutant["focus"]> = {
 const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   {
     name: "backup-restore-shifts-the-indexes-of-split-entries",
-    file: "store/backup/dist/restored-state.js",
+    file: "store/backup/src/restored-state.ts",
     code: "await state.applyUpTo(entry, this.#revision);",
     // A dynamic import would take real time, so the run would depend on the machine's load.
     instead: `const require = process.getBuiltinModule("module").createRequire(import.meta.url);
@@ -46,7 +46,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-restore-takes-the-cluster-that-wrote-last",
-    file: "store/backup/dist/archive/choose-history.js",
+    file: "store/backup/src/archive/choose-history.ts",
     code: "const chosen = ",
     instead: "const chosen = named.toSorted((a, b) => b.newest?.time - a.newest?.time)[0] ?? ",
     seenBy: ["I34"],
@@ -54,21 +54,21 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-restore-does-not-cut-the-last-entry",
-    file: "store/state-machine/dist/state-machine.js",
+    file: "store/state-machine/src/state-machine.ts",
     code: "this.#revision.revision >= last",
     instead: "false",
     seenBy: ["I31"],
   },
   {
     name: "backup-restore-ends-silently-at-a-gap",
-    file: "store/backup/dist/archive/history.js",
+    file: "store/backup/src/archive/history.ts",
     code: "(place?.after ? end.last >= place.after.last : isNewest)",
     instead: "true",
     seenBy: ["I31", "I57"],
   },
   {
     name: "backup-restore-guesses-the-times-of-an-outage",
-    file: "store/backup/dist/restored-state.js",
+    file: "store/backup/src/restored-state.ts",
     code: "time - since <= UNKNOWN_MS_MAX",
     instead: "true",
     seenBy: ["I57"],
@@ -82,7 +82,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-restore-mixes-two-histories",
-    file: "store/backup/dist/restored-state.js",
+    file: "store/backup/src/restored-state.ts",
     code: "this.#read.hash !== object.hash",
     instead: "false",
     seenBy: ["I31"],
@@ -90,28 +90,28 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-restore-adds-a-constant-to-the-revision",
-    file: "shared/base/dist/start-revision.js",
+    file: "shared/base/src/start-revision.ts",
     code: "const byClock = ",
     instead: "return highest + MARGIN; const byClock = ",
     seenBy: ["I35"],
   },
   {
     name: "backup-is-healthy-without-a-snapshot",
-    file: "store/backup/dist/archive-writer.js",
+    file: "store/backup/src/archive-writer.ts",
     code: "if (progress.restorable >= progress.needed)",
     instead: "if (true)",
     seenBy: ["I32"],
   },
   {
     name: "backup-does-not-notice-lost-objects",
-    file: "store/backup/dist/archive-writer.js",
+    file: "store/backup/src/archive-writer.ts",
     code: "progress.restorable = restorable;",
     instead: "progress.restorable = restorable && Infinity;",
     seenBy: ["I32"],
   },
   {
     name: "backup-continues-a-history-after-going-back-in-time",
-    file: "store/backup/dist/compare-history.js",
+    file: "store/backup/src/compare-history.ts",
     code: "const { newest } = history;",
     instead: 'return "prefix"; const { newest } = history;',
     seenBy: ["I32", "I33", "liveness"],
@@ -119,7 +119,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-removes-the-parts-of-a-lost-merge",
-    file: "store/backup/dist/archive-maintenance.js",
+    file: "store/backup/src/archive-maintenance.ts",
     code: "(await store.list(name)).includes(name)",
     instead: "true",
     seenBy: ["I33"],
@@ -127,7 +127,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-trusts-the-remains-of-an-upload",
-    file: "store/backup/dist/archive/failed-uploads.js",
+    file: "store/backup/src/archive/failed-uploads.ts",
     code: "await checkObject(object, store.read(name));",
     instead: "",
     seenBy: ["I32", "I33"],
@@ -135,7 +135,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-retention-keeps-only-the-newest-snapshot",
-    file: "store/backup/dist/archive/history.js",
+    file: "store/backup/src/archive/history.ts",
     code: "const oldest = this.oldestNeeded(ageOf, retentionMs);",
     instead: "retentionMs = 0; const oldest = this.oldestNeeded(ageOf, retentionMs);",
     seenBy: ["I33"],
@@ -143,7 +143,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-retention-trusts-the-wall-clock",
-    file: "store/backup/dist/archive-maintenance.js",
+    file: "store/backup/src/archive-maintenance.ts",
     code: "this.#ages.of(each)",
     instead: "this.#host.wallTime() - each.time",
     seenBy: ["I33"],
@@ -151,7 +151,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-restore-trusts-the-date-of-a-snapshot",
-    file: "store/backup/dist/archive/history.js",
+    file: "store/backup/src/archive/history.ts",
     code: "!precedes(snapshot, time, place)",
     instead: "snapshot.time > time",
     seenBy: ["I57"],

@@ -22,7 +22,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-range-deletion-removes-claims",
     from: "decision 77",
-    file: "store/state-machine/dist/operations/delete-range.js",
+    file: "store/state-machine/src/operations/delete-range.ts",
     code: "deletion.sparesClaims === true",
     instead: "false",
     seenBy: ["I25"],
@@ -32,7 +32,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-fence-compares-nothing",
     from: "decision 77",
-    file: "client/dist/core/functions/fence.js",
+    file: "client/src/core/functions/fence.ts",
     code: "fences.flatMap((fence) => fence.compares)",
     instead: "[]",
     seenBy: ["I25"],
@@ -41,7 +41,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-ignores-changed-keys",
-    file: "client/dist/core/transactions/attempt.js",
+    file: "client/src/core/transactions/attempt.ts",
     code: "listed.overlaps(span)",
     instead: "true",
     seenBy: ["I36", "I72", "I73"],
@@ -49,7 +49,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-ignores-deletions-in-a-range",
-    file: "client/dist/core/functions/outer-reads.js",
+    file: "client/src/core/functions/outer-reads.ts",
     code: 'result: "equal", operand: BigInt(count)',
     instead: 'result: "less", operand: BigInt(count + 1)',
     seenBy: ["I36"],
@@ -58,7 +58,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-ignores-changes-in-a-range",
-    file: "client/dist/core/functions/outer-reads.js",
+    file: "client/src/core/functions/outer-reads.ts",
     code: 'result: "less", operand: BigInt(revision + 1)',
     instead: 'result: "greater", operand: -1n',
     seenBy: ["I36"],
@@ -66,7 +66,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-reads-several-revisions",
-    file: "client/dist/core/keys/snapshot.js",
+    file: "client/src/core/keys/snapshot.ts",
     code: "{ ...query, revision }",
     instead: "query",
     seenBy: ["I36"],
@@ -74,7 +74,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "an-unknown-commit-counts-as-a-conflict",
-    file: "client/dist/core/transactions/run-transaction.js",
+    file: "client/src/core/transactions/run-transaction.ts",
     code: 'if (kind === "rejected")',
     instead: 'if (kind === "rejected" && error.outcome !== "unknown")',
     seenBy: ["I37"],
@@ -83,7 +83,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-chained-commit-skips-its-validation",
     from: "decision 61",
-    file: "client/dist/core/transactions/attempt.js",
+    file: "client/src/core/transactions/attempt.ts",
     code: "this.pending?.compares() ?? []",
     instead: "[]",
     seenBy: ["I36", "I72", "I73"],
@@ -92,7 +92,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-chained-result-is-released-early",
     from: "decision 61",
-    file: "client/dist/core/transactions/run-transaction.js",
+    file: "client/src/core/transactions/run-transaction.ts",
     code: "!isWriting && !attempt.hasReadPending",
     instead: "!isWriting",
     seenBy: ["I72"],
@@ -101,7 +101,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-bound-is-checked-after-the-write",
     from: "decision 61",
-    file: "store/state-machine/dist/operations/txn.js",
+    file: "store/state-machine/src/operations/txn.ts",
     code: "return writer.failed(rejected);",
     instead:
       'return { kind: "failed", revision: (yield* execute(decided, writer)).revision, failure: rejected };',
@@ -110,7 +110,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-repeated-addition-is-applied-again",
-    file: "store/state-machine/dist/state-machine.js",
+    file: "store/state-machine/src/state-machine.ts",
     code: "switch (sessionBatch.statusOf(sequence))",
     instead: 'switch (operation.amount === undefined ? sessionBatch.statusOf(sequence) : "new")',
     seenBy: ["I37"],
@@ -118,7 +118,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-mirror-skips-a-revision",
-    file: "client/dist/core/watches/mirror.js",
+    file: "client/src/core/watches/mirror.ts",
     code: "{ from: revision + 1 }",
     instead: "{ from: revision + 2 }",
     seenBy: ["I36", "I38"],
@@ -126,7 +126,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-mirror-does-not-report-missed-deletions",
-    file: "client/dist/core/watches/mirror.js",
+    file: "client/src/core/watches/mirror.ts",
     code: "!after.has(key)",
     instead: "false",
     seenBy: ["I38"],
@@ -134,7 +134,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-mirror-does-not-wait-for-its-watch",
-    file: "client/dist/core/watches/mirror.js",
+    file: "client/src/core/watches/mirror.ts",
     code: "this.#revision < revision",
     instead: "false",
     seenBy: ["I38"],

@@ -47,7 +47,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "entries-count-as-durable-before-the-write",
     from: "etcd#14370",
-    file: "store/replica/dist/consensus/log-writer.js",
+    file: "store/replica/src/consensus/log-writer.ts",
     code: "await log.append(",
     instead:
       'core.enqueue({ kind: "persisted", seq: batches.at(-1)?.seq ?? 0 }); await log.append(',
@@ -57,7 +57,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-log-is-not-synced",
     from: "Jepsen, LazyFS",
-    file: "storage/dist/wal/segment-files.js",
+    file: "storage/src/wal/segment-files.ts",
     code: "const file = await files.open(path, { create: false, durableWrites: true });",
     instead: "const file = await files.open(path, { create: false, durableWrites: false });",
     seenBy: ["I12", "I17", "I1", "stop"],
@@ -66,7 +66,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "votes-are-not-written",
-    file: "store/replica/dist/consensus/log-writer.js",
+    file: "store/replica/src/consensus/log-writer.ts",
     code: "hardState: hardState === undefined",
     instead: "hardState: true ? undefined : false",
     seenBy: ["I1", "I12", "I17", "stop"],
@@ -75,7 +75,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "linearizable-reads-use-local-data",
     from: "etcd#741",
-    file: "store/replica/dist/serve-read.js",
+    file: "store/replica/src/serve-read.ts",
     code: "if (call.linearizable || isTooOld)",
     instead: "if (false)",
     seenBy: ["I14"],
@@ -86,7 +86,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "reads-do-not-wait-for-the-read-index",
     from: "etcd, ReadIndex",
-    file: "store/replica/dist/consensus/read-index.js",
+    file: "store/replica/src/consensus/read-index.ts",
     code: "const { index } = outcome;",
     instead: "const index = 0;",
     seenBy: ["I14"],
@@ -96,7 +96,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-repeated-batch-is-applied-again",
     from: "Raft, section 8",
-    file: "store/state-machine/dist/state-machine.js",
+    file: "store/state-machine/src/state-machine.ts",
     code: "return yield* sessionBatch.recall(sequence);",
     instead: "",
     seenBy: ["I13", "I14", "I12"],
@@ -106,7 +106,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "sessions-are-not-loaded",
     from: "openraft dba24036",
-    file: "store/state-machine/dist/state-machine.js",
+    file: "store/state-machine/src/state-machine.ts",
     code: "yield* this.#sessions.load(this.#meta.sessionsEndedUpTo, grown);",
     instead: "",
     seenBy: ["I17", "I13", "I12", "I18", "I14"],
@@ -116,7 +116,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-snapshot-contains-no-sessions",
     from: "openraft dba24036",
-    file: "storage/dist/snapshot/snapshot-reader.js",
+    file: "storage/src/snapshot/snapshot-reader.ts",
     code: "const rows = await this.#cursor.next();",
     instead:
       "const rows = (await this.#cursor.next()).filter(({ key }) => ![2, 3].includes(key.charCodeAt(2)));",
@@ -129,7 +129,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-count-ignores-later-changes",
     from: "decision 52",
-    file: "store/state-machine/dist/key-index/count-changes.js",
+    file: "store/state-machine/src/key-index/count-changes.ts",
     code: "growth += Math.sign(signed);",
     instead: ";",
     seenBy: ["I24"],
@@ -138,7 +138,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-loaded-page-lacks-the-writes-during-its-load",
     from: "decision 52",
-    file: "store/state-machine/dist/key-index/key-index.js",
+    file: "store/state-machine/src/key-index/key-index.ts",
     code: "loaded.set(key, row);",
     instead: ";",
     seenBy: ["stop", "I17", "I24"],
@@ -147,7 +147,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-state-is-written-in-two-batches",
     from: "etcd#13766",
-    file: "storage/dist/overlay/state-store.js",
+    file: "storage/src/overlay/state-store.ts",
     code: "await this.#engine.writeDurably(changes);",
     instead:
       "{ const all = [...changes]; const half = all.length >> 1; await this.#engine.writeDurably(all.slice(half)); await this.#engine.writeDurably(all.slice(0, half)); }",
@@ -159,7 +159,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-log-is-compacted-beyond-the-durable-state",
     from: "decision 14",
-    file: "store/replica/dist/apply/applied-state.js",
+    file: "store/replica/src/apply/applied-state.ts",
     code: 'kind: "state-durable", index,',
     instead: 'kind: "state-durable", index: machine.applied.index,',
     seenBy: ["stop", "I12"],
@@ -169,10 +169,10 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-client-repeats-a-write-in-a-new-session",
     from: "Jepsen, jetcd 0.8.2",
-    file: "client/dist/core/connection/request-dispatcher.js",
-    code: "for (const batch of this.#writes.batches()) {\n            batch.isUncertain ||= batch.awaitsReply;",
+    file: "client/src/core/connection/request-dispatcher.ts",
+    code: "for (const batch of this.#writes.batches()) {\n      batch.isUncertain ||= batch.awaitsReply;",
     instead:
-      "for (const batch of [...this.#writes.batches()]) {\n            if (!batch.isOpening) { this.#writes.split(batch); continue; }",
+      "for (const batch of [...this.#writes.batches()]) {\n      if (!batch.isOpening) { this.#writes.split(batch); continue; }",
     seenBy: ["I13", "I14", "I18"],
     seeds: 60,
     quick: true,
@@ -180,7 +180,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-client-reports-a-sent-write-as-not-applied",
     from: "Jepsen, unknown outcomes",
-    file: "client/dist/core/connection/write-window.js",
+    file: "client/src/core/connection/write-window.ts",
     code: 'this.awaitsReply || this.isUncertain ? "unknown"',
     instead: 'this.awaitsReply ? "unknown"',
     seenBy: ["I18", "I14"],
@@ -189,7 +189,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "without-a-quorum-sent-writes-count-as-not-applied",
     from: "decision 39",
-    file: "client/dist/core/connection/session-client.js",
+    file: "client/src/core/connection/session-client.ts",
     code: "new RequestError({ ...detailsOf(error), outcome })",
     instead: "new RequestError({ ...detailsOf(error), outcome: 'not-applied' })",
     seenBy: ["I18", "I14"],
@@ -204,7 +204,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-node-reports-a-sent-write-as-not-applied",
     from: "etcd#9253",
-    file: "store/replica/dist/propose/proposer.js",
+    file: "store/replica/src/propose/proposer.ts",
     code: "if (batch.timesSent > 0)",
     instead: "if (batch.timesSent > 1_000)",
     seenBy: ["I18", "I14"],
@@ -214,7 +214,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-rejected-request-is-served",
     from: "etcd#9253",
-    file: "store/api/dist/admission/admission.js",
+    file: "store/api/src/admission/admission.ts",
     code: "next.reject(TOO_LITTLE_TIME);",
     instead: "{ next.reject(TOO_LITTLE_TIME); next.start(); }",
     seenBy: ["I18", "I14"],
@@ -227,7 +227,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-failed-request-counts-as-running",
-    file: "store/api/dist/admission/admission.js",
+    file: "store/api/src/admission/admission.ts",
     code: "response.then(ended, ended);",
     instead: "response.then(ended, () => undefined);",
     seenBy: ["I18", "liveness", "I23"],
@@ -237,7 +237,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "priorities-do-not-protect-waiting-requests",
     from: "decision 22",
-    file: "store/api/dist/admission/fair-queue.js",
+    file: "store/api/src/admission/fair-queue.ts",
     code: "if (turn + waiting.length >= latest)",
     instead: "if (at === -1)",
     seenBy: ["I27"],
@@ -247,7 +247,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "critical-requests-find-no-slot",
     from: "decision 22",
-    file: "store/api/dist/admission/admission.js",
+    file: "store/api/src/admission/admission.ts",
     code: "return isFair || queue.mayReplaceLast(client);",
     instead: "return isFair;",
     seenBy: ["I27"],
@@ -257,7 +257,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-renewed-lease-expires",
     from: "etcd#15247",
-    file: "store/state-machine/dist/operations/lease-revoke.js",
+    file: "store/state-machine/src/operations/lease-revoke.ts",
     code: "expiry?.renewedIndex !== lease.renewedIndex",
     instead: "false",
     seenBy: ["I21"],
@@ -267,7 +267,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-new-leader-expires-all-leases",
     from: "etcd#9888",
-    file: "store/replica/dist/leases/lease-keeper.js",
+    file: "store/replica/src/leases/lease-keeper.ts",
     code: "now + remainingSeconds * 1000 + this.#context.electionTimeoutMs",
     instead: "now",
     seenBy: ["I21"],
@@ -277,7 +277,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "leases-are-not-loaded",
     from: "openraft dba24036",
-    file: "store/state-machine/dist/state-machine.js",
+    file: "store/state-machine/src/state-machine.ts",
     code: "yield* this.#leases.load(grown);",
     instead: "",
     seenBy: ["I21", "I22", "I17"],
@@ -286,7 +286,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "entries-are-applied-while-a-snapshot-is-installed",
     from: "decision 7",
-    file: "store/replica/dist/member.js",
+    file: "store/replica/src/member.ts",
     code: "if (effects.persist?.install !== undefined)",
     instead: "if (false)",
     seenBy: ["I17", "stop"],
@@ -295,7 +295,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-slow-watch-misses-a-revision",
     from: "etcd#18089",
-    file: "store/api/dist/watch/catch-up.js",
+    file: "store/api/src/watch/catch-up.ts",
     code: "watcher.nextRevision = next;",
     instead: "watcher.nextRevision = next + 1;",
     // If the missed revision is the last one, no later event shows the gap.
@@ -306,7 +306,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-watch-receives-an-incomplete-revision",
     from: "etcd, watch guarantees: atomic",
-    file: "store/api/dist/watch/watcher.js",
+    file: "store/api/src/watch/watcher.ts",
     code: "return firstOf(this.pending, split);",
     instead: "return this.pending.length;",
     seenBy: ["I23", "I24"],
@@ -316,7 +316,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-watch-becomes-live-too-early",
     from: "etcd#9775",
-    file: "store/api/dist/watch/watch-hub.js",
+    file: "store/api/src/watch/watch-hub.ts",
     code: "if (!this.#hasInMemory(watcher.nextRevision) || !this.#offerRecent(watcher))",
     instead: "if (watcher.nextRevision < this.#revision - 1)",
     seenBy: ["I23"],
@@ -325,7 +325,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-full-stream-loses-events",
     from: "etcd, slow watchers",
-    file: "store/api/dist/watch/watch-hub.js",
+    file: "store/api/src/watch/watch-hub.ts",
     code: "this.#fallBehind(watcher, event.modRevision);",
     instead: "void 0;",
     seenBy: ["I23"],
@@ -334,7 +334,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "watches-miss-the-changes-of-a-snapshot",
     from: "etcd#9386",
-    file: "store/replica/dist/member.js",
+    file: "store/replica/src/member.ts",
     code: "this.#deps.published({",
     instead: "void ({",
     seenBy: ["I23", "liveness"],
@@ -342,7 +342,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-reconnected-watch-repeats-a-revision",
-    file: "client/dist/core/watches/watch.js",
+    file: "client/src/core/watches/watch.ts",
     code: "Math.max(this.#nextRevision, last + 1)",
     instead: "Math.max(this.#nextRevision, last)",
     seenBy: ["I23", "I24"],
@@ -350,7 +350,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-watch-reconnects-only-to-the-same-node",
-    file: "client/dist/core/watches/watch-router.js",
+    file: "client/src/core/watches/watch-router.ts",
     code: "this.#addresses.advance(this.#facts);",
     instead: "",
     seenBy: ["liveness", "I23"],
@@ -358,9 +358,9 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-node-keeps-its-ended-session",
-    file: "store/replica/dist/propose/node-session.js",
+    file: "store/replica/src/propose/node-session.ts",
     // The repetition goes too: it would fill the log for the whole run, and take many minutes.
-    code: 'this.#replace(session);\n        if (outcome === "not-applied")',
+    code: 'this.#replace(session);\n    if (outcome === "not-applied")',
     instead: "if (false)",
     seenBy: ["liveness"],
     // Sessions end between the requests of clients.
@@ -370,7 +370,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-lock-does-not-wait-for-earlier-clients",
     from: "etcd#11457",
-    file: "client/dist/core/locks/claim.js",
+    file: "client/src/core/locks/claim.ts",
     code: "oldestOf(state) === own.revision",
     instead: "true",
     seenBy: ["I25"],
@@ -380,7 +380,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-waiter-ignores-earlier-claims-in-its-watch",
     from: "decision 89",
-    file: "client/dist/core/locks/queue-watch.js",
+    file: "client/src/core/locks/queue-watch.ts",
     code: "waiter.revision === oldest",
     instead: "true",
     seenBy: ["I25"],
@@ -388,7 +388,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "peer-addresses-in-the-cluster-file-are-ignored",
-    file: "transport/dist/peer-address.js",
+    file: "transport/src/peer-address.ts",
     code: "return [peerAddress, ...otherAddresses]",
     instead: "return [peerAddress]",
     seenBy: ["liveness"],
@@ -397,7 +397,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "announced-peer-addresses-are-ignored",
-    file: "transport/dist/peer-address.js",
+    file: "transport/src/peer-address.ts",
     code: "this.#announced = address;",
     instead: "",
     seenBy: ["liveness"],
@@ -406,7 +406,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "new-addresses-are-not-recorded",
-    file: "store/replica/dist/membership/address-announcement.js",
+    file: "store/replica/src/membership/address-announcement.ts",
     code: "await admin.request(",
     instead: "void (",
     seenBy: ["liveness"],
@@ -415,7 +415,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-former-address-of-another-member-is-rejected",
-    file: "store/replica/dist/membership/plan-change.js",
+    file: "store/replica/src/membership/plan-change.ts",
     code: "if (!isThere)",
     instead: "if (true)",
     seenBy: ["liveness"],
@@ -425,7 +425,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-cluster-version-ignores-members-of-unknown-level",
     from: "etcd, cluster version",
-    file: "store/replica/dist/levels/cluster-version.js",
+    file: "store/replica/src/levels/cluster-version.ts",
     code: "?? OLDEST_LEVEL",
     instead: "?? newest",
     seenBy: ["I26"],
@@ -434,7 +434,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-lease-has-a-format-that-older-members-cannot-read",
-    file: "store/replica/dist/propose/node-session.js",
+    file: "store/replica/src/propose/node-session.ts",
     code: "return rejection === undefined;",
     instead: "return true;",
     seenBy: ["I26"],
@@ -444,7 +444,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-request-has-a-format-that-older-members-cannot-read",
-    file: "store/replica/dist/levels/member-levels.js",
+    file: "store/replica/src/levels/member-levels.ts",
     code: "return level === undefined ||",
     instead: "return true ||",
     seenBy: ["I26"],
@@ -453,7 +453,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "an-old-build-starts-in-a-newer-cluster",
-    file: "store/replica/dist/replica.js",
+    file: "store/replica/src/replica.ts",
     code: "if (written > newest)",
     instead: "if (false)",
     seenBy: ["I26"],
@@ -462,7 +462,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "checksums-of-the-log-are-ignored",
-    file: "storage/dist/wal/segment-scan.js",
+    file: "storage/src/wal/segment-scan.ts",
     code: "if (frameCrc(bytes) === header.crc)",
     instead: "if (true)",
     seenBy: ["I17", "I12", "I14", "I1", "stop", "liveness"],
@@ -471,7 +471,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-member-accepts-the-loss-of-acknowledged-entries",
-    file: "raft/dist/follower/append.js",
+    file: "raft/src/follower/append.ts",
     code: "if (acknowledged.term !== term || index > acknowledged.index)",
     instead: "if (true)",
     seenBy: ["liveness"],
@@ -481,7 +481,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-voter-is-replaced-as-soon-as-it-disconnects",
     from: "decision 37",
-    file: "store/replica/dist/healing/review-healing.js",
+    file: "store/replica/src/healing/review-healing.ts",
     code: "if (forMs < deadAfterMs)",
     instead: "if (false)",
     seenBy: ["I28"],
@@ -492,7 +492,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-disconnected-standby-replaces-a-voter",
     from: "decision 37",
-    file: "store/replica/dist/healing/review-healing.js",
+    file: "store/replica/src/healing/review-healing.ts",
     code: "whyNotReady(id, view) === undefined",
     instead: "true",
     seenBy: ["I28"],
@@ -502,7 +502,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-voter-is-replaced-while-most-members-are-away",
     from: "decision 37",
-    file: "store/replica/dist/healing/review-healing.js",
+    file: "store/replica/src/healing/review-healing.ts",
     code: "if (3 * lost > joined.length)",
     instead: "if (false)",
     seenBy: ["I28"],
@@ -512,7 +512,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-replaced-voter-is-no-standby",
     from: "decision 37",
-    file: "store/replica/dist/healing/review-healing.js",
+    file: "store/replica/src/healing/review-healing.ts",
     code: "learners: [...learners.filter((id) => id !== standby), dead]",
     instead: "learners: learners.filter((id) => id !== standby)",
     seenBy: ["liveness"],
@@ -522,7 +522,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-pause-of-healing-has-no-effect",
     from: "decision 37",
-    file: "store/replica/dist/healing/review-healing.js",
+    file: "store/replica/src/healing/review-healing.ts",
     code: "if (healingPaused === true)",
     instead: "if (false)",
     seenBy: ["I29"],
@@ -532,7 +532,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-leadership-does-not-return-to-its-zone",
     from: "decision 37",
-    file: "store/replica/dist/healing/leader-zone.js",
+    file: "store/replica/src/healing/leader-zone.ts",
     code: "if (successor === undefined)",
     instead: "if (true)",
     seenBy: ["liveness"],
@@ -542,7 +542,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-session-serves-every-user",
     from: "decision 41",
-    file: "store/state-machine/dist/sessions/session-table.js",
+    file: "store/state-machine/src/sessions/session-table.ts",
     code: "return owner !== NOBODY && owner !== user;",
     instead: "return false;",
     seenBy: ["I30"],
@@ -552,7 +552,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "users-are-not-loaded",
     from: "decision 41",
-    file: "store/state-machine/dist/state-machine.js",
+    file: "store/state-machine/src/state-machine.ts",
     code: "yield* this.#auth.load();",
     instead: "",
     seenBy: ["I30", "I17"],
@@ -568,7 +568,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-watch-continues-without-its-permission",
     from: "decision 41",
-    file: "store/api/dist/watch/watch-service.js",
+    file: "store/api/src/watch/watch-service.ts",
     code: "stream.checkPermissions();",
     instead: "void stream;",
     seenBy: ["I30"],

@@ -5,7 +5,7 @@ export const COPY_MUTANTS: readonly Mutant[] = [
   {
     name: "a-retry-is-recognized-by-its-number-alone",
     from: "decision 29",
-    file: "store/state-machine/dist/sessions/completed-runs.js",
+    file: "store/state-machine/src/sessions/completed-runs.ts",
     code: "this.#flat[at + 2] !== nonce",
     instead: "false",
     seenBy: ["I12", "I13", "I14", "I18"],
@@ -14,7 +14,7 @@ export const COPY_MUTANTS: readonly Mutant[] = [
   {
     name: "a-node-answers-a-batch-with-the-results-of-another",
     from: "decision 29",
-    file: "store/replica/dist/propose/proposer.js",
+    file: "store/replica/src/propose/proposer.ts",
     code: " && pending.nonce === other.nonce",
     instead: "",
     seenBy: ["I12", "I13", "I14", "I18"],

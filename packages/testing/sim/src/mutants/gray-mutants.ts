@@ -3,7 +3,7 @@ import type { Mutant } from "./mutant.ts";
 const BUGS: readonly Omit<Mutant, "seeds" | "from">[] = [
   {
     name: "gray-a-degraded-leader-stays",
-    file: "store/replica-host/dist/outliers/leader-eviction.js",
+    file: "store/replica-host/src/outliers/leader-eviction.ts",
     code: "outliers.own !== undefined",
     instead: "false",
     focus: { grayFault: "pauses" },
@@ -11,7 +11,7 @@ const BUGS: readonly Omit<Mutant, "seeds" | "from">[] = [
   },
   {
     name: "gray-a-stale-replica-keeps-its-clients",
-    file: "store/replica-host/dist/outliers/serving-mode.js",
+    file: "store/replica-host/src/outliers/serving-mode.ts",
     code: "hasTarget &&",
     instead: "false &&",
     focus: { grayFault: "frozen-disk" },
@@ -19,7 +19,7 @@ const BUGS: readonly Omit<Mutant, "seeds" | "from">[] = [
   },
   {
     name: "gray-a-cut-link-is-blamed-on-the-leader",
-    file: "store/replica-host/dist/outliers/find-outliers.js",
+    file: "store/replica-host/src/outliers/find-outliers.ts",
     code: "second === leader",
     instead: "first === leader",
     focus: { grayFault: "cut-link" },
@@ -27,7 +27,7 @@ const BUGS: readonly Omit<Mutant, "seeds" | "from">[] = [
   },
   {
     name: "gray-forwarding-ends-the-watches",
-    file: "store/replica-host/dist/router.js",
+    file: "store/replica-host/src/router.ts",
     code: "this.#modes.set(open, next);",
     instead: "this.#modes.set(open, next); open.services.watches.drain();",
     focus: { grayFault: "slow-disk" },
@@ -35,7 +35,7 @@ const BUGS: readonly Omit<Mutant, "seeds" | "from">[] = [
   },
   {
     name: "gray-a-forwarded-write-is-forgotten",
-    file: "store/replica-host/dist/router.js",
+    file: "store/replica-host/src/router.ts",
     code: "floor.raise(revision)",
     instead: "revision",
     focus: { grayFault: "slow-disk" },
@@ -43,7 +43,7 @@ const BUGS: readonly Omit<Mutant, "seeds" | "from">[] = [
   },
   {
     name: "gray-a-stale-replica-feeds-its-watches",
-    file: "store/replica-host/dist/router.js",
+    file: "store/replica-host/src/router.ts",
     code: "peers.length > 0 && isStale(staleness)",
     instead: "false",
     focus: { grayFault: "frozen-disk" },

@@ -23,9 +23,9 @@ function only(faults: Partial<FaultPlan>, deadAfterMs = 3_000): PlanFocus {
   return { nodes: 3, standbys: 3, deadAfterMs, faults: { ...none, ...faults } };
 }
 
-const REVIEW = "store/keyspaces/dist/review-placement.js";
-const HOSTED = "store/replica-host/dist/named-keyspace.js";
-const ROUTER = "store/replica-host/dist/router.js";
+const REVIEW = "store/keyspaces/src/review-placement.ts";
+const HOSTED = "store/replica-host/src/named-keyspace.ts";
+const ROUTER = "store/replica-host/src/router.ts";
 
 const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
@@ -93,7 +93,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-move-back-and-forth",
-    file: "store/keyspaces/dist/balance.js",
+    file: "store/keyspaces/src/balance.ts",
     code: "gap > 1",
     instead: "gap > 0",
     seenBy: ["I46"],
@@ -125,7 +125,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-delete-a-store-before-the-drop-is-committed",
-    file: "store/keyspaces/dist/known-catalogue.js",
+    file: "store/keyspaces/src/known-catalogue.ts",
     code: "if (membershipIndex > committed)",
     instead: "if (false)",
     seenBy: ["I40"],
@@ -133,7 +133,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-send-the-users-of-a-dropped-keyspace-to-default",
-    file: "store/keyspaces/dist/change-catalogue.js",
+    file: "store/keyspaces/src/change-catalogue.ts",
     code: "rememberDropped(catalogue, found)",
     instead: "catalogue",
     seenBy: ["I52"],
@@ -141,7 +141,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-lose-their-settings-in-a-restore",
-    file: "store/keyspaces/dist/change-catalogue.js",
+    file: "store/keyspaces/src/change-catalogue.ts",
     code: "UPDATE.parse(former ?? {})",
     instead: "{}",
     seenBy: ["I52"],
@@ -165,7 +165,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-need-the-leader-of-the-system-group",
-    file: "store/keyspaces/dist/node-links.js",
+    file: "store/keyspaces/src/node-links.ts",
     code: "this.#system.network.send(",
     instead: "this.#system.replica.status().leader && this.#system.network.send(",
     seenBy: ["I48"],
@@ -189,7 +189,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-give-each-replica-the-whole-rate",
-    file: "store/api/dist/admission/rate-limit.js",
+    file: "store/api/src/admission/rate-limit.ts",
     code: "REPORTED_WEIGHT * operations",
     instead: "0",
     seenBy: ["I49"],
@@ -197,7 +197,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-back-up-to-the-place-of-default",
-    file: "store/backup/dist/keyspace-backups.js",
+    file: "store/backup/src/keyspace-backups.ts",
     code: "keyspaceStore(host.store, name)",
     instead: "host.store",
     seenBy: ["I31", "I32"],
@@ -205,7 +205,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "keyspaces-lose-the-vote-of-a-node-with-a-corrupted-default",
-    file: "store/replica-host/dist/default-keyspace.js",
+    file: "store/replica-host/src/default-keyspace.ts",
     code: "this.#system.connectAs(former)",
     instead: "undefined",
     seenBy: ["I51"],

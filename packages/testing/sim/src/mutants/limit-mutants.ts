@@ -1,6 +1,6 @@
 import type { Mutant } from "./mutant.ts";
 
-const KEEPER = "store/replica/dist/limits/limits-keeper.js";
+const KEEPER = "store/replica/src/limits/limits-keeper.ts";
 
 const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
@@ -13,14 +13,14 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "limits-let-one-keyspace-take-all-leases",
-    file: "store/replica/dist/limits/node-shares.js",
+    file: "store/replica/src/limits/node-shares.ts",
     code: 'totalOf(others, "leases")',
     instead: "0",
     seenBy: ["I62"],
   },
   {
     name: "limits-of-a-full-disk-reject-deletions",
-    file: "store/replica/dist/propose/proposer.js",
+    file: "store/replica/src/propose/proposer.ts",
     code: "!onlyNeedsSpace(batch)",
     instead: "false",
     seenBy: ["I61"],

@@ -1,13 +1,13 @@
 import type { PlanFocus } from "../plan/plan.ts";
 
-/** A mutant: a change in one place of the built code. */
+/** A mutant: a change in one place of the source. */
 export interface Mutant {
   readonly name: string;
   /**
    * Where such a bug, or the rule that it breaks, is described: an issue, a paper or a decision.
    */
   readonly from?: string;
-  /** The built file, below `packages`. */
+  /** The source file, below `packages`. */
   readonly file: string;
   /** Must occur exactly once. */
   readonly code: string;

@@ -1,12 +1,12 @@
 import type { Mutant } from "./mutant.ts";
 
-const RECOVERY = "store/replica-host/dist/recovery/recovery.js";
+const RECOVERY = "store/replica-host/src/recovery/recovery.ts";
 const TWO_REGIONS = { nodes: 3, standbys: 3, spares: 0 };
 
 const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "operator-sees-a-node-ready-without-its-keyspaces",
-    file: "store/replica-host/dist/readiness.js",
+    file: "store/replica-host/src/readiness.ts",
     code: "const why = this.#progressOfNamed(keyspace);",
     instead: "const why = undefined;",
     seenBy: ["I53"],
@@ -22,7 +22,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "operator-forces-a-member-of-a-living-quorum",
-    file: "store/replica-host/dist/recovery/forced-start.js",
+    file: "store/replica-host/src/recovery/forced-start.ts",
     code: "living.length > 0",
     instead: "false",
     seenBy: ["I58"],
@@ -30,7 +30,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "operator-restores-and-old-nodes-continue",
-    file: "store/keyspaces/dist/recovery/generation.js",
+    file: "store/keyspaces/src/recovery/generation.ts",
     code: "return next.restoredFrom === cluster;",
     instead: "return false;",
     seenBy: ["I56"],
@@ -39,7 +39,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "operator-recovers-from-the-least-advanced-replica",
-    file: "store/replica-host/dist/recovery/survivors.js",
+    file: "store/replica-host/src/recovery/survivors.ts",
     code: "source: mostUpToDate(survivors)",
     instead: "source: survivors.toSorted((a, b) => a.lastIndex - b.lastIndex)[0]",
     seenBy: ["I54", "I17", "stop"],
@@ -65,7 +65,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "operator-switches-regions-with-a-second-leader",
     from: "Raft dissertation, section 3.10",
-    file: "raft/dist/election/campaign.js",
+    file: "raft/src/election/campaign.ts",
     code: 'startElection(state, "leadership transfer", { transfer: true });',
     instead: 'state.role = { kind: "candidate", votes: new Map() }; becomeLeader(state);',
     seenBy: ["I1"],
@@ -75,7 +75,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "operator-switches-regions-and-reads-are-stale",
     from: "decision 30",
-    file: "store/replica/dist/consensus/read-index.js",
+    file: "store/replica/src/consensus/read-index.ts",
     code: "const { index } = outcome;",
     instead: "const index = 0;",
     seenBy: ["I14"],
@@ -84,7 +84,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "operator-recovers-and-states-differ",
     from: "openraft dba24036",
-    file: "store/state-machine/dist/state-machine.js",
+    file: "store/state-machine/src/state-machine.ts",
     code: "yield* this.#sessions.load(this.#meta.sessionsEndedUpTo, grown);",
     instead: "",
     seenBy: ["I17"],
@@ -93,7 +93,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "operator-sees-a-rebuild-without-a-majority",
     from: "decision 21",
-    file: "store/replica-host/dist/other-members.js",
+    file: "store/replica-host/src/other-members.ts",
     code: "found >= needed",
     instead: "found + 1 >= needed",
     seenBy: ["I70"],

@@ -28,12 +28,12 @@ function only(faults: Partial<FaultPlan>): PlanFocus {
 /** Two of three stores are bad at once, so any further fault could stop the cluster. */
 export const CORRUPT_SENDER: PlanFocus = only({ corruptSender: 3_000 });
 const POWER_CUTS = only({ wipe: 2_000, crash: 2_000, powerShare: 1 });
-const STAGED = "storage/dist/checkpoint/staged-checkpoint.js";
+const STAGED = "storage/src/checkpoint/staged-checkpoint.ts";
 
 const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "transfer-received-files-are-not-verified",
-    file: "storage/dist/checkpoint/checkpoint-verifier.js",
+    file: "storage/src/checkpoint/checkpoint-verifier.ts",
     code: "await this.#verifyValues(file);",
     instead: ";",
     focus: CORRUPT_SENDER,
@@ -41,7 +41,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "transfer-the-receiver-does-not-report-corruption",
-    file: "store/replica/dist/snapshot/snapshot-fetcher.js",
+    file: "store/replica/src/snapshot/snapshot-fetcher.ts",
     code: "await this.#reportCorruption();",
     instead: ";",
     focus: CORRUPT_SENDER,
@@ -49,7 +49,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "transfer-the-sender-does-not-verify-its-files",
-    file: "store/replica/dist/snapshot/served-snapshot.js",
+    file: "store/replica/src/snapshot/served-snapshot.ts",
     code: "await verifier.verifyFile(file);",
     instead: ";",
     focus: CORRUPT_SENDER,
@@ -57,7 +57,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "transfer-a-corrupted-sender-stops-before-the-quorum-can-spare-it",
-    file: "store/replica/dist/replica.js",
+    file: "store/replica/src/replica.ts",
     code: "if (!rebuild.mayBeNeeded)",
     instead: "if (true)",
     focus: CORRUPT_SENDER,
@@ -65,7 +65,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "transfer-the-leader-lets-a-needed-member-leave",
-    file: "store/replica/dist/healing/leave-requests.js",
+    file: "store/replica/src/healing/leave-requests.ts",
     code: "if (!this.#canSpare(from, index))",
     instead: "if (false)",
     focus: CORRUPT_SENDER,

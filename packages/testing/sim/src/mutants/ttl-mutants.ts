@@ -1,8 +1,8 @@
 import { BUSY_BANK } from "./bank-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 
-const INDEX = "store/state-machine/dist/leases/deadline-index.js";
-const CLOCK = "store/replica/dist/leases/ttl-clock.js";
+const INDEX = "store/state-machine/src/leases/deadline-index.ts";
+const CLOCK = "store/replica/src/leases/ttl-clock.ts";
 
 const EXPIRY_BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
@@ -14,7 +14,7 @@ const EXPIRY_BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "ttl-an-addition-gives-no-ttl-to-an-existing-key",
-    file: "store/state-machine/dist/operations/put.js",
+    file: "store/state-machine/src/operations/put.ts",
     code: "before.lease !== 0n",
     instead: "true",
     seenBy: ["I71"],
@@ -28,7 +28,7 @@ const EXPIRY_BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "ttl-a-read-sees-overdue-keys",
-    file: "store/replica/dist/serve-read.js",
+    file: "store/replica/src/serve-read.ts",
     code: "overdue.mayExist",
     instead: "false",
     seenBy: ["I71"],
@@ -36,7 +36,7 @@ const EXPIRY_BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "ttl-an-expiry-splits-a-deadline",
-    file: "store/state-machine/dist/apply/expiry.js",
+    file: "store/state-machine/src/apply/expiry.ts",
     code: "this.#whole > 0 && bytes > EXPIRY_BYTES",
     instead: "true",
     seenBy: ["I74"],
@@ -60,7 +60,7 @@ const CLOCK_BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead">[] 
   },
   {
     name: "ttl-a-leader-dates-entries-by-its-own-clock",
-    file: "store/replica/dist/propose/appender.js",
+    file: "store/replica/src/propose/appender.ts",
     code: "datedEntry(batch, time)",
     instead: "datedEntry(batch, { ...time, timeMs: this.#deps.wallClock() })",
   },
@@ -72,7 +72,7 @@ const CLOCK_BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead">[] 
   },
   {
     name: "ttl-a-new-leader-ignores-the-logged-offset",
-    file: "store/state-machine/dist/rows/ttl-clock-row.js",
+    file: "store/state-machine/src/rows/ttl-clock-row.ts",
     code: "wallMs + kept",
     instead: "wallMs",
   },

@@ -4,13 +4,13 @@ import type { Mutant } from "./mutant.ts";
 const BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead" | "focus">[] = [
   {
     name: "values-a-pointer-is-durable-before-its-value",
-    file: "storage/dist/values/value-writer.js",
+    file: "storage/src/values/value-writer.ts",
     code: "await this.#files.sync(file);",
     instead: "",
   },
   {
     name: "values-a-pointer-is-durable-before-the-name-of-its-file",
-    file: "storage/dist/values/value-files.js",
+    file: "storage/src/values/value-files.ts",
     code: "await files.syncDirectory(directory);",
     instead: "",
     // The last power cut corrupts a majority, so a single node must lose its power before it.

@@ -7,7 +7,7 @@ const LEASE_POLL_MS = 1000;
 /** Only one node is reachable at first, and the SDK may try the others before it. */
 const CONNECT_TIMEOUT_MS = 60_000;
 const { connect } = await import(
-  join(process.env.MATRIX_CHECKOUT, "packages/client/dist/index.js")
+  join(process.env.MATRIX_CHECKOUT, "packages/holdfast/bundle/index.js")
 );
 
 await runClients(process.argv.slice(2), async (id, endpoints, ttlSeconds) => {
