@@ -177,6 +177,16 @@ for (const name of CORE) {
       problems.push(`the core package ${name} must not depend on ${directories.get(one)}`);
 }
 
+// The CLI in `ops/` loads `testing/chaos`, so a dependency in the other direction would be a cycle.
+for (const [name, directory] of directories) {
+  if (!directory.startsWith("packages/testing/")) continue;
+  const { devDependencies } = readJson(`${directory}/package.json`);
+  const used = [name, ...packagesIn(devDependencies)].flatMap((one) => [...dependenciesOf(one)]);
+  for (const one of new Set(used))
+    if (directories.get(one).startsWith("packages/ops/"))
+      problems.push(`${directory} must not depend on ${directories.get(one)}`);
+}
+
 problems.push(...sourceFiles(SDK).flatMap(sdkProblems));
 
 if (problems.length > 0) {
