@@ -31,18 +31,24 @@ export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): Rep
   });
   const { raft, state, keyIndex } = usual;
   return {
-    ...scaled(usual, memory, "pendingBytesMax", "snapshotChunksMax", "resultBytesMax"),
-    writeBytesMax: memory.writeBytesMax,
+    ...scaled(usual, memory, "snapshotChunksMax", "resultBytesMax"),
+    pendingBytesMax: memory.part("pendingWrites", usual.pendingBytesMax),
+    writeBytesMax: memory.part("appliedWrite"),
     heldBytesMax: memory.heldBytesMax,
     raft: {
-      ...scaled(raft, memory, "cacheBytesMax"),
-      inFlightBytesMax: memory.part(1 / 64, raft.inFlightBytesMax),
-      uncommittedBytesMax: memory.part(1 / 4, raft.uncommittedBytesMax),
+      ...raft,
+      cacheBytesMax: memory.part("logCache", raft.cacheBytesMax),
+      inFlightBytesMax: memory.part("entriesInFlight", raft.inFlightBytesMax),
+      uncommittedBytesMax: memory.part("uncommittedEntries", raft.uncommittedBytesMax),
     },
-    state: scaled(state, memory, "overlayBytesMax", "flushBytes", "recentBytesMax"),
+    state: {
+      ...scaled(state, memory, "flushBytes"),
+      overlayBytesMax: memory.part("overlay", state.overlayBytesMax),
+      recentBytesMax: memory.part("recentRows", state.recentBytesMax),
+    },
     keyIndex: {
       ...scaled(keyIndex, memory, "valueBytesMax", "changesBytesMax"),
-      loadedBytesMax: memory.part(Math.max(1 / 16, memory.scale / 4), keyIndexBytes),
+      loadedBytesMax: memory.part("keyIndex", keyIndexBytes),
     },
   };
 }
@@ -58,19 +64,20 @@ export function serviceOptions(
     operationLimits: { ...DEFAULT_OPERATION_LIMITS, ...clients },
     watchLimits: {
       ...scaled(WATCH_LIMITS, memory, "recentBytesMax", "keyBytesMax", "streamBytesMax"),
-      nodeBytesMax: memory.part(1 / 8, WATCH_LIMITS.nodeBytesMax),
+      nodeBytesMax: memory.part("watches", WATCH_LIMITS.nodeBytesMax),
       ...(progressMs && { progressMs }),
     },
     replyBytesMax: Math.min(limits.rangeBytesMax, memory.scaled(REPLY_BYTES_MAX)),
     admissionLimits: {
-      ...scaled(ADMISSION_LIMITS, memory, "inFlightMax", "burst", "waitingMax", "waitingBytesMax"),
-      inFlightBytesMax: memory.part(1 / 64, ADMISSION_LIMITS.inFlightBytesMax),
+      ...scaled(ADMISSION_LIMITS, memory, "inFlightMax", "burst", "waitingMax"),
+      waitingBytesMax: memory.part("queuedRequests", ADMISSION_LIMITS.waitingBytesMax),
+      inFlightBytesMax: memory.part("runningRequests", ADMISSION_LIMITS.inFlightBytesMax),
     },
     answerLimits: {
       ...RESPONSE_MEMORY_LIMITS,
       // The number of such answers at a time does not shrink with the memory.
       smallBytesMax: memory.scaled(memory.scaled(RESPONSE_MEMORY_LIMITS.smallBytesMax)),
-      reservedBytesMax: memory.part(1 / 8, RESPONSE_MEMORY_LIMITS.reservedBytesMax),
+      reservedBytesMax: memory.part("readResults", RESPONSE_MEMORY_LIMITS.reservedBytesMax),
     },
     sessionLimits: scaled(SESSION_LIMITS, memory, "answerBytesMax", "bytesMax"),
   };

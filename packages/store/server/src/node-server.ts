@@ -302,7 +302,7 @@ async function openMachine(
     traces: resources.add(await openTraces(self.id, logger)),
     jwt: config.jwt && (await JwtTokens.open(config.jwt, { logger })),
     backups: await nodeBackups(storage, settings, logger, memory),
-    writeResponses: new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX)),
+    writeResponses: new WriteResponses(memory.part("writeResults", ENCODING_BYTES_MAX)),
     replicaMetrics: new ReplicaMetrics(),
   };
 }
@@ -384,7 +384,10 @@ export function logOpenAccess(
 }
 
 function checkedConnectionLimits(memory: MemoryBudget, logger: Logger): DescriptorShares {
-  const bytesMax = memory.part(1 / 4, CLIENT_PORT_DEFAULTS.connectionsMax * CONNECTION_BYTES);
+  const bytesMax = memory.part(
+    "idleConnections",
+    CLIENT_PORT_DEFAULTS.connectionsMax * CONNECTION_BYTES,
+  );
   const withinMemory = Math.floor(bytesMax / CONNECTION_BYTES);
   const connections = descriptorShares();
   if (connections.client < withinMemory) {

@@ -127,7 +127,7 @@ async function startNode(
     listen === undefined
       ? undefined
       : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
-  const writeResponses = new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX));
+  const writeResponses = new WriteResponses(memory.part("writeResults", ENCODING_BYTES_MAX));
   const self = { ...STANDALONE_NODE, clientAddress: listen ?? NO_ADDRESS };
   const node = await Node.open({
     wallClock,

@@ -1,5 +1,6 @@
 import { TooLittleMemoryError } from "../memory-user.ts";
 import { availableBytes, textIfReadable } from "./memory-limit.ts";
+import { MEMORY_SHARES, type MemoryPool } from "./memory-shares.ts";
 
 const MIB = 1024 * 1024;
 /** The smallest budget that a node accepts. */
@@ -51,27 +52,22 @@ export class MemoryBudget {
   }
 
   /**
-   * The memory that one write may need beyond its request, such as for the keys that it deletes.
-   */
-  get writeBytesMax(): number {
-    return writeBytesOf(this.#dataBytes);
-  }
-
-  /**
    * The most memory for a write, and for leases and sessions, from before the cluster knew this
    * budget. Such data may exceed a configured budget, but not the memory of the container.
    */
   get heldBytesMax(): number {
-    return writeBytesOf(this.#dataBytesMax) + Math.floor(EXCESS_SHARE * this.#dataBytesMax);
+    return (
+      partOf("appliedWrite", this.#dataBytesMax) + Math.floor(EXCESS_SHARE * this.#dataBytesMax)
+    );
   }
 
   scaled(size: number): number {
     return Math.floor(size * this.scale);
   }
 
-  /** A share of the memory for data, for a limit whose default suits only large machines. */
-  part(share: number, bytesMax: number): number {
-    return Math.min(Math.floor(share * this.#dataBytes), bytesMax);
+  /** The size of a pool: its share of the memory for data, up to its default on large machines. */
+  part(pool: MemoryPool, bytesMax: number = Number.POSITIVE_INFINITY): number {
+    return Math.min(partOf(pool, this.#dataBytes), bytesMax);
   }
 
   /**
@@ -106,6 +102,7 @@ export class MemoryBudget {
   }
 }
 
-function writeBytesOf(dataBytes: number): number {
-  return Math.floor(Math.max(1 / 8, Math.min(1, dataBytes / AMPLE_BYTES) / 2) * dataBytes);
+function partOf(pool: MemoryPool, dataBytes: number): number {
+  const { share, ampleShare = 0 } = MEMORY_SHARES[pool];
+  return Math.floor(Math.max(share, Math.min(1, dataBytes / AMPLE_BYTES) * ampleShare) * dataBytes);
 }

@@ -40,14 +40,14 @@ const USERS_BYTES_MAX = 2048 * 1024 * 1024;
 /** Creates the limits that the gRPC connections and the JSON gateway of a node share. */
 export function createSharedLimits(memory: MemoryBudget = new MemoryBudget()): SharedLimits {
   return {
-    anonymous: new BytePool(memory.part(1 / 16, ANONYMOUS_BYTES_MAX)),
-    users: new BytePool(memory.part(1 / 2, USERS_BYTES_MAX)),
+    anonymous: new BytePool(memory.part("anonymous", ANONYMOUS_BYTES_MAX)),
+    users: new BytePool(memory.part("users", USERS_BYTES_MAX)),
     turns: new TransferBudget(TRANSFERRED_BYTES_MAX),
-    requests: new BytePool(memory.part(1 / 4, INCOMPLETE_BYTES_MAX)),
-    responses: new BytePool(memory.part(1 / 4, UNREAD_BYTES_MAX)),
+    requests: new BytePool(memory.part("incompleteRequests", INCOMPLETE_BYTES_MAX)),
+    responses: new BytePool(memory.part("unreadResponses", UNREAD_BYTES_MAX)),
     large:
       memory.scale < 1
-        ? new LargeRequests(new SystemClock(), memory.part(1 / 64, INCOMPLETE_BYTES_MAX))
+        ? new LargeRequests(new SystemClock(), memory.part("largeRequests", INCOMPLETE_BYTES_MAX))
         : undefined,
     reads: new TransferBudget(TRANSFERRED_BYTES_MAX),
     writes: new TransferBudget(TRANSFERRED_BYTES_MAX),

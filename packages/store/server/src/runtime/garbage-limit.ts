@@ -4,8 +4,6 @@ import { type MemoryBudget, PLATFORM } from "@holdfast/base/node";
 import { loadAllocator } from "./allocator.ts";
 import { type Collect, exposeCollector } from "./v8-flags.ts";
 
-/** The share of the memory for data that dead buffers may take. */
-const GARBAGE_SHARE = 3 / 16;
 /**
  * Above this share of the budget, the node returns free memory to the system, at every so many
  * checks.
@@ -85,7 +83,7 @@ export class GarbageLimit {
       this.#collectAll();
       return this.#trim?.();
     }
-    const bytesMax = budget.part(GARBAGE_SHARE, Number.POSITIVE_INFINITY);
+    const bytesMax = budget.part("deadBuffers");
     // V8 frees buffers in another thread, so only the next check shows what a collection has freed.
     const wasCollected = this.#wasCollected;
     this.#wasCollected = false;
