@@ -13,6 +13,7 @@ import {
 import type { TestContext } from "vitest";
 import { writeClusterFile } from "../cli/cluster-file.ts";
 import { type CommandResult, holdfast, RunningCommand } from "../support/run-command.ts";
+import { commandOf, type Release } from "./releases/releases.ts";
 
 export const WITHIN_MS = 45_000;
 const HOUR_MS = 3_600_000;
@@ -41,7 +42,11 @@ export class BackedUpNode {
   readonly target: string;
 
   /** Resolves when the backup has a snapshot. The default target is a new directory. */
-  static async start({ onTestFinished }: TestContext, given?: string): Promise<BackedUpNode> {
+  static async start(
+    { onTestFinished }: TestContext,
+    given?: string,
+    release?: Release,
+  ): Promise<BackedUpNode> {
     const directory = await temporaryDirectory();
     onTestFinished(() => directory.remove());
     const target = given ?? pathToFileURL(join(directory.path, "backup")).href;
@@ -51,8 +56,10 @@ export class BackedUpNode {
       retentionMs: HOUR_MS,
       drillEveryMs: HOUR_MS,
     };
-    const cluster = await startCluster({ nodes: 1, backup });
+    const cluster = await startCluster({ nodes: 1, backup, start: [] });
     onTestFinished(() => cluster[Symbol.asyncDispose]());
+    if (release !== undefined) cluster.node("n1").command = commandOf(release);
+    await cluster.start();
     await untilArchived(target, 1);
     return new BackedUpNode(cluster, target);
   }

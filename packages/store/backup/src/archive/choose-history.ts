@@ -113,10 +113,13 @@ export function isSource({ id, cluster }: History, from: string | undefined): bo
   return from === id || from === cluster;
 }
 
-/** Leaders before version 0.7.0 record no rivals, but their hashes and drills have dates too. */
+/**
+ * A leader before version 0.7.0 objects to no rival, but it too writes records while it is idle.
+ */
 function hasOutlived(source: History, history: History): boolean {
+  const { rivals, agesNumber } = source.activity;
+  if (rivals.includes(history.id)) return true;
+  if (agesNumber > (history.origin?.sourceAgesNumber ?? agesNumber)) return true;
   const latest = [source.newest, ...source.all("hashes", "drills")];
-  return (
-    source.rivals.includes(history.id) || latest.some((each) => (each?.time ?? 0) > history.beganAt)
-  );
+  return latest.some((each) => (each?.time ?? 0) > history.beganAt);
 }

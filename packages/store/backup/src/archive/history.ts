@@ -10,6 +10,8 @@ export interface Origin {
   readonly time: number;
   /** The id of the history or cluster from which the cluster was restored. */
   readonly restoredFrom?: string | undefined;
+  /** The {@link Activity.agesNumber} of that history when this one began. */
+  readonly sourceAgesNumber?: number | undefined;
   /** Identifies the arguments of that restore, if it had `--first-start`. */
   readonly restoreId?: string | undefined;
   /**
@@ -17,6 +19,14 @@ export interface Origin {
    * compare the two.
    */
   readonly follows?: string | undefined;
+}
+
+/** The signs that a history's cluster kept running, even if it had no entries to archive. */
+export interface Activity {
+  /** The histories that began with its data, and to which its leader has objected. */
+  readonly rivals: readonly string[];
+  /** The number of its last record of ages. A leader writes one at least every five minutes. */
+  readonly agesNumber: number;
 }
 
 /** The state to restore. Without a revision and a time it is the newest one. */
@@ -60,8 +70,7 @@ export class History {
   readonly objects: readonly ArchiveObject[];
   /** In the order of the log. */
   readonly marks: readonly ClockMark[];
-  /** The histories that began with its data while its cluster kept running. */
-  readonly rivals: readonly string[];
+  readonly activity: Activity;
   /** The parts of the log between its gaps, oldest first. */
   readonly #chains: readonly (readonly ArchiveObject[])[];
 
@@ -70,9 +79,9 @@ export class History {
     objects: readonly ArchiveObject[],
     origin?: Origin,
     marks: readonly ClockMark[] = [],
-    rivals: readonly string[] = [],
+    activity: Activity = { rivals: [], agesNumber: 0 },
   ) {
-    this.rivals = rivals;
+    this.activity = activity;
     this.marks = marks;
     this.id = id;
     this.origin = origin;
@@ -100,7 +109,7 @@ export class History {
     const objects = this.objects.filter(({ isCorrupt }) => !isCorrupt);
     return objects.length === this.objects.length
       ? this
-      : new History(this.id, objects, this.origin, this.marks, this.rivals);
+      : new History(this.id, objects, this.origin, this.marks, this.activity);
   }
 
   /** The cluster name, and from which history it was restored. */

@@ -11,6 +11,7 @@ import {
 import { decodeRecord } from "./archive-records.ts";
 import { marksOf } from "./clock-marks.ts";
 import { History, type Origin } from "./history.ts";
+import { agesNumberOf } from "./snapshot-ages.ts";
 import { relatedIn } from "./successors.ts";
 
 export function originName(history: string): string {
@@ -31,8 +32,9 @@ export async function readHistories(store: BackupStore, prefix = ""): Promise<re
     const own = objects.filter(({ history }) => history === id);
     const origin = await readOrigin(store, id);
     const inside = names.filter((name) => name.startsWith(directoryOf(id)));
+    const activity = { rivals: relatedIn(inside, "rivals"), agesNumber: agesNumberOf(inside) };
     if (own.length > 0 || origin !== undefined)
-      histories.push(new History(id, own, origin, marksOf(inside), relatedIn(inside, "rivals")));
+      histories.push(new History(id, own, origin, marksOf(inside), activity));
   }
   return histories.sort((a, b) => a.beganAt - b.beganAt);
 }
@@ -75,7 +77,7 @@ export async function replaceWithSources(
     [...kept, ...sources],
     history.origin,
     history.marks,
-    history.rivals,
+    history.activity,
   );
 }
 
@@ -101,15 +103,14 @@ async function listWhole(store: BackupStore, prefix: string): Promise<readonly s
 async function readOrigin(store: BackupStore, id: string): Promise<Origin | undefined> {
   const name = originName(id);
   try {
-    const { clusterName, time, restoredFrom, restoreId, follows } = await decodeRecord(
-      name,
-      store.read(name),
-    );
+    const { clusterName, time, restoredFrom, sourceAgesNumber, restoreId, follows } =
+      await decodeRecord(name, store.read(name));
     if (typeof clusterName !== "string" || typeof time !== "number") return undefined;
     return {
       clusterName,
       time,
       ...(typeof restoredFrom === "string" && { restoredFrom }),
+      ...(typeof sourceAgesNumber === "number" && { sourceAgesNumber }),
       ...(typeof restoreId === "string" && { restoreId }),
       ...(typeof follows === "string" && { follows }),
     };

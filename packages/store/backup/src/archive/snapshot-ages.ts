@@ -8,6 +8,7 @@ import type { History } from "./history.ts";
 
 /** The maximum size of the record with the ages, in bytes. It holds 100,000 snapshots. */
 const AGES_BYTES_MAX = 4 * 1024 * 1024;
+const NAME = /\/ages\/(\d+)-/;
 
 /** At `time`, by the clock of the mark `number`, a leader had applied no entry after `last`. */
 export interface CaughtUp {
@@ -89,7 +90,7 @@ export class SnapshotAges {
     const { store } = this.#host;
     const name = (await store.list(this.#prefix)).toSorted().at(-1);
     if (name === undefined) return;
-    this.#number = Number.parseInt(name.slice(this.#prefix.length), 10) || 0;
+    this.#number = agesNumberOf([name]);
     const record = await unlessRemoved(decodeRecord(name, store.read(name), AGES_BYTES_MAX)).catch(
       (failure: unknown) =>
         failure instanceof SnapshotFileCorruptError ? undefined : Promise.reject(failure),
@@ -100,6 +101,11 @@ export class SnapshotAges {
     if (typeof number === "number" && typeof last === "number" && typeof time === "number")
       this.former = { number, last, time };
   }
+}
+
+/** Returns the highest number of a record of ages among the names of one history, or 0. */
+export function agesNumberOf(names: readonly string[]): number {
+  return names.reduce((highest, name) => Math.max(highest, Number(NAME.exec(name)?.[1] ?? 0)), 0);
 }
 
 function keyOf({ last, time }: ArchiveObject): string {
