@@ -276,7 +276,13 @@ class MemoryStream implements SessionStream {
     const source = behavior.kind === "lagging" ? new MemoryMachine() : machine;
     try {
       const results = encodeRangeResults(source.read(decodeQueries(queries)));
-      return { kind: "read-results", readId, results, ageMs: serializable ? stateAgeMs : 0 };
+      return {
+        kind: "read-results",
+        readId,
+        results,
+        ageMs: serializable ? stateAgeMs : 0,
+        overdueMs: 0,
+      };
     } catch (error) {
       const message = messageOf(error);
       return failure({

@@ -48,6 +48,7 @@ function decodeKnown({
       readId: Number(read_results.read_id),
       results: read_results.results,
       ageMs: Number(read_results.age_ms),
+      overdueMs: Number(read_results.overdue_ms),
     };
   }
   if (failure) {

@@ -107,8 +107,8 @@ function serveSession({ sessions }: KeyspaceServices, { reply, end }: Client): S
       started: (fields) => reply({ kind: "started", ...fields }),
       results: (firstSequence, results) =>
         reply({ kind: "results", firstSequence, results: withOwnBuffer(results) }),
-      readResults: (readId, results, ageMs, reservation) => {
-        reply({ kind: "read-results", readId, results: withOwnBuffer(results), ageMs });
+      readResults: (readId, results, staleness, reservation) => {
+        reply({ kind: "read-results", readId, results: withOwnBuffer(results), ...staleness });
         reservation?.release();
       },
       failed: (fields) => reply({ kind: "failure", ...fields }),

@@ -138,6 +138,11 @@ export interface ReplicaLeases {
    * @throws NoLeaderError if the put needs a time that this node does not know yet
    */
   putTime(): PutTime | undefined;
+  /**
+   * The applied state may still have keys with a deadline up to this time, which no linearizable
+   * read may see. It is in ms on the TTL clock, and 0 unless the expiry is behind.
+   */
+  overdueMs(): number;
   /** How far the TTL clock is ahead of the wall clocks, by the last applied entry. */
   ttlOffsetMs(): number;
   /**

@@ -182,6 +182,7 @@ export class SingleReplica implements ReplicaApi {
   readonly leases: ReplicaLeases = {
     find: (id) => this.#machine.leases.find(id),
     putTime: () => undefined,
+    overdueMs: () => 0,
     ttlOffsetMs: () => 0,
     all: () => Array.from(this.#machine.leases.all(), ({ id }) => id),
     renew: async (id, call) => {

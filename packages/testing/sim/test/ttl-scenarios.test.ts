@@ -1,4 +1,5 @@
 import { SEVENTH_LEVEL, SIXTH_LEVEL } from "@holdfast/base";
+import type { Transaction } from "@holdfast/client";
 import { expect, test } from "vitest";
 import type { Machine } from "../src/machine/machine.ts";
 import { Scenario } from "./scenario.ts";
@@ -294,6 +295,29 @@ test("neither does a read whose key is behind more due keys than two expiries de
 
   expect(await cluster.call(waiting)).toBeUndefined();
 });
+
+test.each([
+  ["a key", (tx: Transaction) => tx.get("session/1")],
+  [
+    "a range",
+    async (tx: Transaction) => (await Array.fromAsync(tx.list({ prefix: "session/" })))[0],
+  ],
+])(
+  "nor does a transaction that writes nothing, and reads %s after another key",
+  async (_, read) => {
+    const { cluster, client } = await afterOutage(1, 21_000);
+    const seen: unknown[] = [];
+    const waiting = client.transaction(async (tx) => {
+      await tx.get("settings");
+      seen.push(await read(tx));
+    });
+
+    cluster.startAll();
+    await cluster.call(waiting);
+
+    expect(seen).toEqual([undefined]);
+  },
+);
 
 test.each([0, 24, -24])(
   "keys expire on time before, during and after an upgrade from level 6; a clock is off by %i h",

@@ -25,6 +25,8 @@ import { Entry, exactText, keyText } from "./entry.ts";
 export interface ReadResponse extends RangeResult {
   /** See `RangeResponse`. */
   readonly stateAgeMs?: Millis | undefined;
+  /** See `ReadResultsReply`. */
+  readonly overdueMs?: number;
 }
 
 export interface PutResponse {

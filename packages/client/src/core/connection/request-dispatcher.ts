@@ -401,6 +401,8 @@ export class RequestDispatcher {
       reply.ageMs === 0
         ? undefined
         : reply.ageMs + Math.ceil(continuousOf(this.#deps.clock).now() - group.agesFrom);
+    const { overdueMs } = reply;
+    const isCurrent = stateAgeMs === undefined && overdueMs === 0;
     let position = 0;
     for (const result of results) {
       const call = group.calls[position++];
@@ -409,7 +411,7 @@ export class RequestDispatcher {
         continue;
       }
       this.#saw(result);
-      call?.answer(stateAgeMs === undefined ? result : { ...result, stateAgeMs });
+      call?.answer(isCurrent ? result : { ...result, stateAgeMs, overdueMs });
     }
     this.#resultsReceived();
   }

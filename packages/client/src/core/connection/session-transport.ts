@@ -83,6 +83,8 @@ export interface ReadResultsReply {
   readonly results: Uint8Array;
   /** How stale the node's state may be; 0 if unknown or linearizable. */
   readonly ageMs: number;
+  /** Keys with a deadline up to this time have expired, but may still exist; usually 0. */
+  readonly overdueMs: number;
 }
 
 /** Rejects a batch or a group of queries, or the whole stream if both ids are 0. */

@@ -9,6 +9,7 @@ import { hasCode, RequestError, rejected } from "../base/request-error.ts";
 import { same } from "../calls/call.ts";
 import type { CallOptions, ListOptions } from "../calls/call-options.ts";
 import { divide, type KeySpan, rangeOf } from "../calls/key-selector.ts";
+import type { ReadResponse } from "../calls/operation-response.ts";
 import type { AheadOptions } from "../connection/connection.ts";
 import { isData } from "./claim-key.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
@@ -62,7 +63,7 @@ export class Snapshot {
     return lastClusterChange === this.#clusterChange ? this.#compaction : lastClusterChange;
   }
 
-  async read(query: RangeQuery, options: AheadOptions = this.#options()): Promise<RangeResult> {
+  async read(query: RangeQuery, options: AheadOptions = this.#options()): Promise<ReadResponse> {
     const revision = this.#revision;
     const range = await this.#keys
       .read({ ...query, revision }, options, same)

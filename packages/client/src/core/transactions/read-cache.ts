@@ -1,6 +1,13 @@
-import type { KeyValue, RangeQuery, RangeResult } from "@holdfast/protocol/commands";
+import {
+  deadlineOf,
+  isDeadlineId,
+  type KeyValue,
+  type RangeQuery,
+  type RangeResult,
+} from "@holdfast/protocol/commands";
 import { type Millis, type Revision, toByteString } from "@holdfast/protocol/runtime";
-import type { RequestError } from "../base/request-error.ts";
+import { RequestError, rejected } from "../base/request-error.ts";
+import { same } from "../calls/call.ts";
 import type { CallOptions } from "../calls/call-options.ts";
 import { FIRST_PAGE_KEYS, Snapshot, type SnapshotSource } from "../keys/snapshot.ts";
 
@@ -19,6 +26,8 @@ export class ReadCache {
   revision: Revision = 0;
   /** The connection's `lastClusterChange` at that read. */
   clusterChange: RequestError | undefined;
+  /** The revision may have expired keys with a deadline up to this time; infinite if unknown. */
+  overdueMs: number = Number.POSITIVE_INFINITY;
   bytes = 0;
   readonly #results = new Map<string, RangeResult>();
 
@@ -56,12 +65,19 @@ export class CachedSnapshot extends Snapshot {
   /** The size of the keys and values that were read. */
   bytes = 0;
   #waitedUntil: Millis = 0;
+  #expiry: RequestError | undefined;
   readonly #source: SnapshotSource;
+  readonly #options: () => CallOptions;
 
   constructor(source: SnapshotSource, options: () => CallOptions, cache: ReadCache) {
     super(source, options, cache.revision);
     this.#source = source;
+    this.#options = options;
     this.cache = cache;
+  }
+
+  override get loss(): RequestError | undefined {
+    return super.loss ?? this.#expiry;
   }
 
   /** Records a query that the next run will probably need, and returns its ID. */
@@ -78,13 +94,35 @@ export class CachedSnapshot extends Snapshot {
     if (known !== undefined) return this.#counted(copyOf(known));
     const { clock } = this.#source.connection.deps;
     const askedAt = clock.now();
+    const isPinned = this.revision > 0;
     const range = await super.read(query);
+    if (this.cache.revision === 0) this.cache.overdueMs = range.overdueMs ?? 0;
+    if (isPinned && this.cache.overdueMs > 0) await this.#rejectExpired(query, range);
     const now = clock.now();
     this.waitedMs += now - Math.max(askedAt, this.#waitedUntil);
     this.#waitedUntil = now;
     this.cache.revision = this.revision;
     this.cache.clusterChange = this.#source.connection.lastClusterChange;
     return this.#counted(this.cache.add(id, range) ? copyOf(range) : range);
+  }
+
+  /**
+   * A node deletes the overdue keys of a read first, but cannot delete them from an earlier
+   * revision. So this repeats the read at the latest one, and gives up the snapshot if such a key
+   * is gone.
+   */
+  async #rejectExpired(query: RangeQuery, { kvs }: RangeResult): Promise<void> {
+    const overdue = kvs.filter(
+      ({ lease }) => isDeadlineId(lease) && deadlineOf(lease) <= this.cache.overdueMs,
+    );
+    if (overdue.length === 0) return;
+    const latest = { ...query, keysOnly: true };
+    const current = await this.#source.connection.read(latest, this.#options(), same);
+    const leases = new Set(current.kvs.map(({ lease }) => lease));
+    if (overdue.every(({ lease }) => leases.has(lease))) return;
+    const message = "the transaction has read an expired key, so its function will run again";
+    this.#expiry = new RequestError(rejected("CONFLICT", message));
+    throw this.#expiry;
   }
 
   #counted(range: RangeResult): RangeResult {

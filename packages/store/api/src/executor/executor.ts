@@ -40,6 +40,7 @@ import type {
   QueryResults,
   RenewalRequest,
   ResultOf,
+  Staleness,
   StoreRequest,
 } from "./store-request.ts";
 
@@ -209,8 +210,9 @@ export class Executor {
     if (request.kind === "range") return rangeSteps(request.query, point, layout, budget);
     if (request.kind === "txn") return readOnlyTxnSteps(request, point, layout, budget);
     const status = serializable ? replica.status() : undefined;
-    const ageMs = status ? status.stateAgeMs + status.stateSuspendedMs : Number.POSITIVE_INFINITY;
-    return queriesSteps(request, point, { layout, budget, ageMs });
+    const ageMs = status ? knownAge(status.stateAgeMs + status.stateSuspendedMs) : 0;
+    const staleness = { ageMs, overdueMs: serializable ? 0 : replica.leases.overdueMs() };
+    return queriesSteps(request, point, { layout, budget, staleness });
   }
 
   /** Renewals of many users share an operation, which has no user. So this checks each user. */
@@ -265,6 +267,10 @@ export class Executor {
   }
 }
 
+function knownAge(ageMs: Millis): Millis {
+  return Number.isFinite(ageMs) ? Math.max(1, Math.ceil(ageMs)) : 0;
+}
+
 function isTxn({ kind }: Operation): boolean {
   return kind === "txn";
 }
@@ -273,11 +279,15 @@ function isTxn({ kind }: Operation): boolean {
 function* queriesSteps(
   { read }: QueriesRequest,
   point: ReadPoint,
-  { layout, budget, ageMs }: { layout: RowLayout; budget: ResponseBudget; ageMs: Millis },
+  {
+    layout,
+    budget,
+    staleness,
+  }: { layout: RowLayout; budget: ResponseBudget; staleness: Staleness },
 ): Steps<QueryResults> {
   if ("kind" in read)
-    return { encoded: yield* pointReadsSteps(read.keys, point, layout, budget), ageMs };
+    return { encoded: yield* pointReadsSteps(read.keys, point, layout, budget), staleness };
   const outcomes: RangeOutcome[] = [];
   for (const query of read) outcomes.push(yield* rangeSteps(query, point, layout, budget));
-  return { encoded: yield* encodeRangeResultsSteps(outcomes), ageMs };
+  return { encoded: yield* encodeRangeResultsSteps(outcomes), staleness };
 }

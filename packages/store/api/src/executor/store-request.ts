@@ -53,8 +53,15 @@ export interface RenewalRequest {
 
 export interface QueryResults {
   readonly encoded: Uint8Array;
-  /** How old the state of a serializable read may be; `Infinity` if unknown or linearizable. */
+  readonly staleness: Staleness;
+}
+
+/** What may be outdated in the state that has answered a read. */
+export interface Staleness {
+  /** How old the state of a serializable read may be; 0 if unknown or linearizable. */
   readonly ageMs: Millis;
+  /** See `ReplicaLeases.overdueMs`; 0 for a serializable read. */
+  readonly overdueMs: number;
 }
 
 interface Results {

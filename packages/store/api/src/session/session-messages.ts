@@ -14,6 +14,7 @@ import type {
 import type { Read } from "@holdfast/state-machine";
 import type { ResponseReservation } from "../admission/response-memory-limiter.ts";
 import type { DegradationLevel } from "../degradation-level.ts";
+import type { Staleness } from "../executor/store-request.ts";
 
 /** The protocol version of holdfast.v1.Session (docs/reference/formats/sessions.md). */
 export const SESSION_PROTOCOL = 1;
@@ -105,14 +106,11 @@ export interface SessionSink {
    */
   started(reply: SessionStartedReply): void;
   results(firstSequence: number, results: Uint8Array): void;
-  /**
-   * `ageMs` says how old the state may be that answered a serializable request; 0 if unknown or
-   * linearizable. A large response has a `reservation`, which the sink must release.
-   */
+  /** A large response has a `reservation`, which the sink must release. */
   readResults(
     readId: number,
     results: Uint8Array,
-    ageMs: number,
+    staleness: Staleness,
     reservation?: ResponseReservation,
   ): void;
   failed(reply: SessionFailureReply): void;

@@ -295,9 +295,9 @@ export class SessionStream {
         reservation = kept;
       });
       this.#deps.executor.run(request, context).then(
-        ({ encoded, ageMs }) => {
+        ({ encoded, staleness }) => {
           if (this.#state === "ended") reservation?.release();
-          else this.#sink.readResults(readId, encoded, knownAge(ageMs), reservation);
+          else this.#sink.readResults(readId, encoded, staleness, reservation);
           this.#settle(inFlight);
           this.#record(request, context.caller, []);
         },
@@ -319,7 +319,8 @@ export class SessionStream {
     const { replica, calls } = this.#deps;
     replica.barrier({ deadline: calls.deadline(timeoutMs || Number.POSITIVE_INFINITY) }).then(
       () => {
-        if (this.#state !== "ended") this.#sink.readResults(readId, encodeRangeResults([]), 0);
+        if (this.#state !== "ended")
+          this.#sink.readResults(readId, encodeRangeResults([]), { ageMs: 0, overdueMs: 0 });
         this.#settle(inFlight);
       },
       (error: unknown) => this.#settleFailed(inFlight, { firstSequence: 0, readId }, error),
@@ -423,11 +424,6 @@ function foreignSessionError(
   const first = results[0];
   if (first?.kind !== "failed" || first.failure.reason !== "foreign-session") return undefined;
   return new SessionRejectedError("PERMISSION_DENIED", describeFailure(first.failure).message);
-}
-
-/** In whole ms, at least 1; 0 if unknown. */
-function knownAge(ageMs: number): number {
-  return Number.isFinite(ageMs) ? Math.max(1, Math.ceil(ageMs)) : 0;
 }
 
 /**

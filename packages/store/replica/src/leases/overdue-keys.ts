@@ -24,6 +24,8 @@ export interface OverdueKeysDeps {
 
 /** A key is overdue this long after its deadline, in ms. The leader usually deletes it sooner. */
 const OVERDUE_MS: Millis = 500;
+/** Clients allow this much more, in ms, so that a retry does not meet newly overdue keys. */
+const RETRY_MARGIN_MS: Millis = 400;
 
 /**
  * Keeps linearizable reads from seeing overdue keys, as they could after an outage or during a mass
@@ -52,12 +54,16 @@ export class OverdueKeys {
     return this.#deps.core.status().membership.clusterVersion >= SEVENTH_LEVEL;
   }
 
+  /** See {@link import("../replica-api.ts").ReplicaLeases.overdueMs}. */
+  get reportedMs(): number {
+    return this.mayExist ? Math.max(0, Math.floor(this.#overdueMs - RETRY_MARGIN_MS)) : 0;
+  }
+
   /** Resolves when the request cannot see an overdue key. */
   async expireBefore(request: Operation | Read, call: ReadCall): Promise<void> {
     const { state } = this.#deps;
     let timeMs = this.#overdueMs;
-    // It usually deletes all overdue keys, so a later read at this read's revision sees none
-    // either.
+    // This usually deletes all overdue keys, so that no search is needed.
     this.#firstExpiry ??= this.#expire([], call).catch(() => undefined);
     await this.#firstExpiry;
     const seen = new DueKeys(request);

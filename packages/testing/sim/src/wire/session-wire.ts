@@ -57,8 +57,8 @@ function sinkOf(connection: ServerStream<SessionReply>): SessionSink {
     started: (fields) => connection.reply({ kind: "started", ...fields }),
     results: (firstSequence, results) =>
       connection.reply({ kind: "results", firstSequence, results }),
-    readResults: (readId, results, ageMs) =>
-      connection.reply({ kind: "read-results", readId, results, ageMs }),
+    readResults: (readId, results, staleness) =>
+      connection.reply({ kind: "read-results", readId, results, ...staleness }),
     failed: (fields) => connection.reply({ kind: "failure", ...fields }),
     pause: () => connection.pause(),
     resume: () => connection.resume(),

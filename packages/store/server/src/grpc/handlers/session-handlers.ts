@@ -159,10 +159,10 @@ class CallSink implements SessionSink {
   readResults(
     readId: number,
     results: Uint8Array,
-    ageMs: number,
+    { ageMs, overdueMs }: Parameters<SessionSink["readResults"]>[2],
     reservation?: ResponseReservation,
   ): void {
-    const reply = { read_id: readId, results, age_ms: ageMs };
+    const reply = { read_id: readId, results, age_ms: ageMs, overdue_ms: overdueMs };
     this.#outbox.write({ read_results: reply }, results.length, reservation);
   }
 
