@@ -162,6 +162,7 @@ async function runWithLimits(cluster: SimulatedCluster): Promise<void> {
   for (const { clients } of [cluster, ...(cluster.keyspaces?.tenants.values() ?? [])])
     checkHistory(cluster, clients.history);
   await phases.jumpAllClocks();
+  await phases.setBackAllClocks();
 }
 
 async function runWithGrayFailure(cluster: SimulatedCluster): Promise<void> {

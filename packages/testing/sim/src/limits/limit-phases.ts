@@ -10,6 +10,7 @@ import { memoryOf } from "../plan/limits-plan.ts";
 import { Retries } from "../retries.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { ensure, Violation } from "../violation.ts";
+import { ClockSetbacks } from "./clock-setbacks.ts";
 import { GreedyClient } from "./greedy-client.ts";
 
 const DAY_MS = 86_400_000;
@@ -136,6 +137,13 @@ export class LimitPhases {
     cluster.turnOff(leader, false);
     cluster.start(leader);
     await this.requireLastingKeys();
+  }
+
+  setBackAllClocks(): Promise<void> {
+    const client = this.#connect();
+    return new ClockSetbacks(this.#cluster, (send) =>
+      this.#succeed("liveness", [["a request after a change of the clocks", () => send(client)]]),
+    ).run();
   }
 
   /** The leases of all keyspaces fit into the memory of each node (I62). */

@@ -1,8 +1,9 @@
 import { BUSY_BANK } from "./bank-mutants.ts";
-import type { Mutant } from "./mutant.ts";
+import type { Mutant, Patch } from "./mutant.ts";
 
 const INDEX = "store/state-machine/src/leases/deadline-index.ts";
 const CLOCK = "store/replica/src/leases/ttl-clock.ts";
+const CLOCK_ROW = "store/state-machine/src/rows/ttl-clock-row.ts";
 
 const EXPIRY_BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
@@ -51,7 +52,7 @@ const EXPIRY_BUGS: readonly Omit<Mutant, "seeds">[] = [
 ];
 
 /** Only a wrong wall clock reveals these. */
-const CLOCK_BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead">[] = [
+const CLOCK_BUGS: readonly (Patch & Partial<Mutant>)[] = [
   {
     name: "ttl-a-new-leader-follows-its-own-clock",
     file: CLOCK,
@@ -72,16 +73,36 @@ const CLOCK_BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead">[] 
   },
   {
     name: "ttl-a-new-leader-ignores-the-logged-offset",
-    file: "store/state-machine/src/rows/ttl-clock-row.ts",
+    file: CLOCK_ROW,
     code: "wallMs + kept",
     instead: "wallMs",
+  },
+  {
+    name: "ttl-a-new-leader-takes-a-correction-for-downtime",
+    file: CLOCK_ROW,
+    code: "Math.min(0, offsetMs)",
+    instead: "offsetMs",
+  },
+  {
+    name: "ttl-a-new-leader-starts-before-the-last-entry",
+    file: CLOCK_ROW,
+    code: "Math.max(timeMs, Math.min(wallMs",
+    instead: "Math.max(0, Math.min(wallMs",
+    seenBy: ["I71"],
+  },
+  {
+    name: "ttl-a-new-leader-does-not-count-from-the-last-entry",
+    file: CLOCK,
+    code: "Math.max(timeMs, countedMs, reachedMs)",
+    instead: "Math.max(timeMs, reachedMs)",
+    seenBy: ["I71"],
   },
 ];
 
 export const TTL_MUTANTS: readonly Mutant[] = [
   ...EXPIRY_BUGS.map((bug) => ({ ...BUSY_BANK, ...bug, from: "decisions 60 and 76" })),
   ...CLOCK_BUGS.map((bug) => ({
-    ...bug,
     ...{ from: "decision 76", seenBy: ["I63"], hasLimits: true, seeds: 60 },
+    ...bug,
   })),
 ];
