@@ -1,8 +1,9 @@
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { EtcdEndpoint } from "@holdfast/client";
 import { type Cluster, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { Etcd3, EtcdPermissionDeniedError } from "etcd3";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { restoreEtcd } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
@@ -100,25 +101,49 @@ test("a restored cluster keeps the deadlines of its snapshot", async () => {
   expect(await copy.timeToLive("restored/long")).toBeCloseTo(remainingSeconds, -1);
 });
 
-test("etcd gives an exported key with a TTL a lease for the remaining time", async (context) => {
-  requireTool("etcd", context);
-  requireTool("etcdctl", context);
+test.for([
+  { aheadS: 0, flags: [], leftS: 6_000 },
+  { aheadS: 400, flags: [], leftS: 6_000 },
+  { aheadS: 3_600, flags: ["--trust-clock"], leftS: 2_400 },
+])(
+  "etcd gives an exported key a lease of $leftS s, with a clock that is $aheadS s ahead and $flags",
+  async ({ aheadS, flags, leftS }, context) => {
+    requireTool("etcd", context);
+    requireTool("etcdctl", context);
+    await using files = await temporaryDirectory();
+    const at = (name: string): string => join(files.path, name);
+    await using store = await cluster().connect();
+    await store.put("exported", "", { ttlSeconds: 6_000 });
+    await run(cluster(), "snapshot", "save", at("saved"));
+
+    await exportLater(aheadS, at("saved"), at("etcd.db"), ...flags);
+
+    await restoreEtcd(at("etcd.db"), at("etcd"));
+    await using etcd = await startEtcd({ flags: [`--data-dir=${at("etcd")}`] });
+    using node = new EtcdEndpoint(etcd.endpoints[0] ?? "");
+    const id = (await store.get("exported"))?.lease ?? 0n;
+    const lease = await node.timeToLive(id, { timeoutMs: 30_000, keys: true });
+    expect(lease?.keys).toEqual([Buffer.from("exported")]);
+    expect(lease?.remainingSeconds).toBeCloseTo(leftS, -2.3);
+  },
+);
+
+test("an export does not guess whether a snapshot is old or the clock is wrong", async () => {
   await using files = await temporaryDirectory();
-  const at = (name: string): string => join(files.path, name);
-  await using store = await cluster().connect();
-  await store.put("exported", "", { ttlSeconds: 6_000 });
-  await run(cluster(), "snapshot", "save", at("saved"));
+  const saved = join(files.path, "saved");
+  await run(cluster(), "put", "session", "ada", "--ttl=1h");
+  await run(cluster(), "snapshot", "save", saved);
 
-  await holdfast(["snapshot", "export", at("saved"), at("etcd.db")]);
+  const { code, stderr } = await exportLater(DAY_S, saved, join(files.path, "etcd.db"));
 
-  await restoreEtcd(at("etcd.db"), at("etcd"));
-  await using etcd = await startEtcd({ flags: [`--data-dir=${at("etcd")}`] });
-  using node = new EtcdEndpoint(etcd.endpoints[0] ?? "");
-  const id = (await store.get("exported"))?.lease ?? 0n;
-  const lease = await node.timeToLive(id, { timeoutMs: 30_000, keys: true });
-  expect(lease?.keys).toEqual([Buffer.from("exported")]);
-  expect(lease?.remainingSeconds).toBeCloseTo(6_000, -2.3);
+  expect([code, stderr]).toEqual([1, expect.stringMatching(/144\d minutes old.*--trust-clock/s)]);
+  expect(await readdir(files.path)).toEqual(["saved"]);
 });
+
+function exportLater(seconds: number, ...args: readonly string[]) {
+  vi.setSystemTime(Date.now() + seconds * 1000);
+  return holdfast(["snapshot", "export", ...args]).finally(() => vi.useRealTimers());
+}
 
 test("an import from another Holdfast cluster keeps each deadline, and protects it", async () => {
   await using store = await cluster().connect({ callTimeoutMs: 60_000 });

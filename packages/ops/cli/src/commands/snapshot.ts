@@ -1,5 +1,5 @@
 import { rm } from "node:fs/promises";
-import { codeOf } from "@holdfast/base";
+import { codeOf, type Millis } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
@@ -21,6 +21,9 @@ const UNFINISHED = ".part";
 
 /** A file that lacks a keyspace must not replace the last one that has it. */
 const INCOMPLETE = ".incomplete";
+
+/** An export lets keys with a TTL live at most this much longer, in ms. */
+const EXPORT_AGE_MS_MAX: Millis = 600_000;
 
 const RESCUE =
   "if the quorum is lost, add --serializable to save a surviving replica, which may lack the latest writes\n";
@@ -124,7 +127,7 @@ export async function snapshotExport(
   terminal: Terminal,
   file: string,
   etcdFile: string,
-  options: ScopeOptions & AnonymousOption,
+  options: ScopeOptions & AnonymousOption & { readonly trustClock?: boolean | undefined },
 ): Promise<number> {
   const { exportForEtcd, isSnapshotFile, readSnapshot } = await import("@holdfast/backup");
   // This also protects the input, under any name.
@@ -143,8 +146,22 @@ export async function snapshotExport(
       "the snapshot is from a store that had users, but an export has none, so etcd would accept any client; add --allow-anonymous, and enable authentication in etcd before clients can reach it",
     );
   }
-  const summary = await onDisk(etcdFile, () => exportForEtcd(file, etcdFile, listener));
+  const elapsedMs = options.trustClock === true ? (ageMs: Millis) => ageMs : ignoreShortAge;
+  const summary = await onDisk(etcdFile, () =>
+    exportForEtcd(file, etcdFile, { ...listener, elapsedMs }),
+  );
   bar.stop();
   await write(terminal.out, summaryText(terminal, { ...summary, file: etcdFile }, options.output));
   return EXIT.ok;
+}
+
+/**
+ * No cluster can confirm this machine's clock, so it must not expire a key (decision 76). But an
+ * old snapshot must not revive keys that expired long ago.
+ */
+function ignoreShortAge(ageMs: Millis): Millis {
+  if (ageMs <= EXPORT_AGE_MS_MAX) return 0;
+  throw new UsageError(
+    `the snapshot has keys with a TTL, and is ${Math.round(ageMs / 60_000)} minutes old by this machine's clock, which shows ${new Date().toISOString()}; if that time is right, add --trust-clock to subtract the age from their TTLs`,
+  );
 }

@@ -1,21 +1,41 @@
 import { type FileHandle, open, rm } from "node:fs/promises";
-import { FIRST_GROUP, type Revision, type Row } from "@holdfast/base";
+import { FIRST_GROUP, type Millis, type Revision, type Row } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { encodeStoredEvent, encodeStoredLease } from "@holdfast/protocol";
-import { isDeadlineId, LEASE_TTL_SECONDS_MAX, type TtlTime } from "@holdfast/protocol/commands";
-import { type BlockEvent, type ExportedRow, exportedRow, rowLayout } from "@holdfast/state-machine";
+import {
+  deadlineOf,
+  isDeadlineId,
+  LEASE_TTL_SECONDS_MAX,
+  type TtlTime,
+} from "@holdfast/protocol/commands";
+import {
+  type BlockEvent,
+  type ExportedRow,
+  exportedRow,
+  resumeTtlClock,
+  rowLayout,
+} from "@holdfast/state-machine";
 import {
   readSnapshotFile,
   type SnapshotListener,
   type SnapshotSummary,
 } from "../snapshot-file/read-snapshot-file.ts";
-import { remainingTtlSeconds } from "../snapshot-file/remaining-ttl.ts";
 import { BoltFile } from "./bolt-file.ts";
 
 /** The suffix of the file until it is complete. */
 const UNFINISHED = ".part";
 /** Follows the revision in a key of the bucket `key`, if the entry is a deletion. */
 const TOMBSTONE = "t";
+
+export interface ExportOptions extends Omit<SnapshotListener, "rows"> {
+  /**
+   * Returns the time to subtract from the TTLs of keys, in ms. It is called only if there are such
+   * keys.
+   *
+   * @param ageMs the time since the snapshot's last entry, by this machine's clock
+   */
+  elapsedMs(ageMs: Millis): Millis;
+}
 
 /**
  * Converts a snapshot file into a snapshot of etcd, with all keys, leases and revisions that are
@@ -27,13 +47,13 @@ const TOMBSTONE = "t";
 export async function exportForEtcd(
   source: string,
   target: string,
-  listener: Omit<SnapshotListener, "rows"> = {},
+  options: ExportOptions,
 ): Promise<SnapshotSummary> {
   const unfinished = `${target}${UNFINISHED}`;
   await rm(unfinished, { force: true });
   const file = await open(unfinished, "wx+", 0o600);
   try {
-    const summary = await writeDatabase(source, file, listener);
+    const summary = await writeDatabase(source, file, options);
     const { size: fileBytes } = await file.stat();
     await file.sync();
     await file.close();
@@ -49,7 +69,7 @@ export async function exportForEtcd(
 async function writeDatabase(
   source: string,
   file: FileHandle,
-  listener: SnapshotListener,
+  { elapsedMs, ...listener }: ExportOptions,
 ): Promise<SnapshotSummary> {
   const database = new BoltFile(file);
   const layout = rowLayout(FIRST_GROUP);
@@ -59,7 +79,8 @@ async function writeDatabase(
   // In etcd, each deadline is a lease with the time that remains.
   const addDeadline = (id: bigint): void => {
     if (clock === undefined || !isDeadlineId(id) || ttls.has(id)) return;
-    const seconds = remainingTtlSeconds(id, clock, Date.now());
+    const ageMs = resumeTtlClock(clock, Date.now()).timeMs - clock.timeMs;
+    const seconds = Math.ceil((deadlineOf(id) - clock.timeMs - elapsedMs(ageMs)) / 1000);
     ttls.set(id, Math.min(Math.max(1, seconds), LEASE_TTL_SECONDS_MAX));
   };
   const add = async (exported: ExportedRow | undefined): Promise<void> => {

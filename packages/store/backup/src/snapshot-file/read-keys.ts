@@ -5,11 +5,15 @@ import {
   type Row,
   toByteString,
 } from "@holdfast/base";
-import { FIRST_LEGACY_SHARED_ID, isDeadlineId, type TtlTime } from "@holdfast/protocol/commands";
-import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine";
+import {
+  deadlineOf,
+  FIRST_LEGACY_SHARED_ID,
+  isDeadlineId,
+  type TtlTime,
+} from "@holdfast/protocol/commands";
+import { type BlockEvent, exportedRow, resumeTtlClock, rowLayout } from "@holdfast/state-machine";
 import { readSnapshot } from "../etcd-file/read-snapshot.ts";
 import type { SnapshotListener } from "./read-snapshot-file.ts";
-import { remainingTtlSeconds } from "./remaining-ttl.ts";
 
 /** The latest entry of a key. */
 export interface FoundKey extends BlockEvent {
@@ -87,4 +91,14 @@ export async function readKeys(
 export function hasSharedLease(key: Pick<BlockEvent, "lease" | "modRevision">): boolean {
   const first = key.lease - FIRST_LEGACY_SHARED_ID;
   return isDeadlineId(key.lease) || (first >= 0 && first <= key.modRevision);
+}
+
+/**
+ * The seconds from `wallMs` until the deadline in a lease id, rounded up; 0 or less if it has
+ * passed.
+ *
+ * @param clock the TTL clock of the snapshot that has the key
+ */
+function remainingTtlSeconds(id: bigint, clock: TtlTime, wallMs: number): number {
+  return Math.ceil((deadlineOf(id) - resumeTtlClock(clock, wallMs).timeMs) / 1000);
 }
