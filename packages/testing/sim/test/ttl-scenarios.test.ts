@@ -298,10 +298,7 @@ test("neither does a read whose key is behind more due keys than two expiries de
 
 test.each([
   ["a key", (tx: Transaction) => tx.get("session/1")],
-  [
-    "a range",
-    async (tx: Transaction) => (await Array.fromAsync(tx.list({ prefix: "session/" })))[0],
-  ],
+  ["a range", async (tx: Transaction) => (await tx.list({ prefix: "session/" }).next()).value],
 ])(
   "nor does a transaction that writes nothing, and reads %s after another key",
   async (_, read) => {
