@@ -1,6 +1,6 @@
 import { messageOf, SEVENTH_LEVEL } from "@holdfast/base";
 import type { AccessOptions, NodeDescription } from "@holdfast/client";
-import { type ClusterConfig, isValidIn } from "@holdfast/config";
+import type { ClusterConfig } from "@holdfast/config";
 
 /** Earlier builds accept a certificate or a JWT in every keyspace with a user of that name. */
 export function acceptsUnboundNames({ featureLevel = 0 }: NodeDescription): boolean {
@@ -38,6 +38,7 @@ export async function findLockouts(
 ): Promise<readonly Lockout[]> {
   const { EtcdEndpoint, GrpcKeyspaces, inKeyspace, NodeAccess } = await import("@holdfast/client");
   const { readUsers } = await import("@holdfast/backup");
+  const { isValidIn } = await import("@holdfast/config");
   const ofCluster = new NodeAccess({ ...access, keyspace: false });
   const nodes = { addresses: () => [endpoint] };
   const placement = await new GrpcKeyspaces(nodes, timeoutMs, ofCluster).placement();
