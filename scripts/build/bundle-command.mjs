@@ -65,6 +65,9 @@ const filesOfPackages = {
 };
 
 const OTEL_API = "@opentelemetry/api";
+/** Unless a preloaded module has registered a provider, the CLI need not load a second copy. */
+const IS_UNTRACED_COMMAND =
+  'module.isCommand && !(Symbol.for("opentelemetry.js.api.1") in globalThis)';
 /**
  * Gives the SDK the application's copy of the OpenTelemetry API. The bundled one ignores a provider
  * that an older version has registered, so it is only the fallback.
@@ -73,7 +76,7 @@ const applicationsTraces = {
   name: "applications-traces",
   transform(code, id) {
     if (!withSlashes(id).endsWith("/client/src/node/call-spans.ts")) return undefined;
-    const load = `(() => { try { return ${HIDDEN_REQUIRE}("${OTEL_API}"); } catch { return bundled; } })()`;
+    const load = `(() => { if (${IS_UNTRACED_COMMAND}) return bundled; try { return ${HIDDEN_REQUIRE}("${OTEL_API}"); } catch { return bundled; } })()`;
     const changed = code.replace(
       new RegExp(`^import (\\{[^}]*\\}) from "${OTEL_API}";`, "m"),
       (_, names) =>
@@ -116,17 +119,18 @@ function runsInFailover(moduleIds) {
 const TOOLS = /\/packages\/testing\/[^/]+\/src\//;
 const SERVING = /\/packages\/(ops\/cli|store\/(embedded|server))\/src\//;
 
-/** Throws if a file of the store loads a tool, other than with `import()` in the tool's command. */
-function checkToolsAreApart(chunks) {
+const CLI_MAIN = /\/packages\/ops\/cli\/src\/main\.ts$/;
+const CONFIG_PARSERS = /\/node_modules\/(yaml|zod)\//;
+
+/** Throws if a file with a module that matches `from` loads one that matches `to` statically. */
+function checkApart(chunks, from, to, problem) {
   const has = (pattern) => (chunk) => chunk.moduleIds.some((id) => pattern.test(withSlashes(id)));
-  const loaded = new Set(chunks.filter(has(SERVING)));
+  const loaded = new Set(chunks.filter(has(from)));
   for (const { imports } of loaded)
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) loaded.add(chunk);
-  const tool = [...loaded].find(has(TOOLS));
-  if (tool !== undefined)
-    throw new Error(
-      `a serving node would load the tools in ${tool.fileName}: use import() for them`,
-    );
+  const found = [...loaded].find(has(to));
+  if (found !== undefined)
+    throw new Error(`${problem} in ${found.fileName}: use import() for them`);
 }
 
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
@@ -153,11 +157,14 @@ const { output } = await bundle.write({
   dir: DIRECTORY,
   format: "cjs",
   cleanDir: true,
+  // V8 keeps the text of each loaded file on its heap.
+  comments: { jsdoc: false },
   dynamicImportInCjs: false,
   banner: bundlerCheck("holdfast"),
 });
 await bundle.close();
-checkToolsAreApart(output);
+checkApart(output, SERVING, TOOLS, "a serving node would load the tools");
+checkApart(output, CLI_MAIN, CONFIG_PARSERS, "every command would load yaml and zod");
 if (copies.size === 0)
   throw new Error("the bundle lacks LevelDB's addon: no module of classic-level matched");
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });

@@ -1,3 +1,4 @@
+import { measureCommandStart, START_BASELINE } from "./command-start.ts";
 import { measureControlPlane } from "./control-plane.ts";
 import { measureEmbedded } from "./embedded.ts";
 import { measureEveryday } from "./everyday.ts";
@@ -94,6 +95,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["rounds"],
     baseline: () => "10,000 watches",
     run: measureWatchResume,
+  },
+  start: {
+    about: "the CPU time of holdfast get, versus 0.6.0 or another checkout",
+    options: ["vs", "rounds"],
+    baseline: ({ vs = START_BASELINE }) => vs,
+    run: measureCommandStart,
   },
   growth: {
     about: "how the cost grows with values, keys, watchers and nodes",

@@ -1,8 +1,9 @@
 #!/usr/bin/env node
 // This file needs no build, so that package managers can link the command before the first build.
-import { existsSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { loadBundle } from "./load-bundle.mjs";
+
+const { existsSync } = process.getBuiltinModule("node:fs");
+const { fileURLToPath } = process.getBuiltinModule("node:url");
 
 const main = fileURLToPath(new URL("../bundle/main.js", import.meta.url));
 if (existsSync(main)) {

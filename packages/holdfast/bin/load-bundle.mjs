@@ -1,10 +1,15 @@
-import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
-import { setFlagsFromString } from "node:v8";
-import { compileFunction, constants } from "node:vm";
+import { cachedScript } from "./code-cache.mjs";
 
-const PARAMETERS = ["exports", "require", "module", "__filename", "__dirname"];
+// An `import` would also load the parts of these modules that Node loads on demand.
+const { closeSync, fstatSync, openSync, readdirSync, readFileSync } =
+  process.getBuiltinModule("node:fs");
+const { createRequire } = process.getBuiltinModule("node:module");
+const { basename, dirname, sep } = process.getBuiltinModule("node:path");
+const { setFlagsFromString } = process.getBuiltinModule("node:v8");
+const { constants, Script } = process.getBuiltinModule("node:vm");
+
+const HEAD = Buffer.from("(function (exports, require, module, __filename, __dirname) {\n");
+const TAIL = Buffer.from("\n})");
 /** Smaller files wait in memory. Kept open, they would take over 100 file descriptors. */
 const KEPT_OPEN_BYTES_MIN = 32 * 1024;
 
@@ -20,60 +25,59 @@ export const COMPILE_AT_LOAD = "// The loader compiles all functions of this fil
  * may have deleted them by then.
  */
 export function loadBundle(main) {
-  const opened = openFiles(dirname(main));
+  const directory = dirname(main);
+  const names = readdirSync(directory).filter((name) => name.endsWith(".js"));
+  const opened = new Map(names.map((name) => [name, openFile(directory + sep + name)]));
   const loaded = new Map();
-  const load = (file) => {
-    const known = loaded.get(file);
+  const nodeRequire = createRequire(main);
+  const require = (id) => (id.startsWith("./") ? load(id.slice("./".length)) : nodeRequire(id));
+  Object.assign(require, nodeRequire);
+  const load = (name) => {
+    const known = loaded.get(name);
     if (known !== undefined) return known.exports;
-    const module = { exports: {} };
-    loaded.set(file, module);
-    const run = compile(file, opened.get(file)());
-    opened.delete(file);
-    run.call(module.exports, module.exports, requireFor(file, load), module, file, dirname(file));
+    // scripts/build/bundle-command.mjs adds the code that reads `isCommand`.
+    const module = { exports: {}, isCommand: true };
+    loaded.set(name, module);
+    const file = directory + sep + name;
+    const run = compile(file, opened.get(name)()).runInThisContext();
+    opened.delete(name);
+    run.call(module.exports, module.exports, require, module, file, directory);
     return module.exports;
   };
-  return load(main);
+  return load(basename(main));
 }
 
-function openFiles(directory) {
-  const paths = readdirSync(directory)
-    .filter((name) => name.endsWith(".js"))
-    .map((name) => join(directory, name));
-  return new Map(paths.map((path) => [path, openFile(path)]));
-}
-
-/** Returns a function that returns the file's text. Call it at most once. */
+/** Returns a function that returns the file's bytes. Call it at most once. */
 function openFile(path) {
   const descriptor = openSync(path);
   if (fstatSync(descriptor).size >= KEPT_OPEN_BYTES_MIN) return () => readOnce(descriptor);
-  const text = readOnce(descriptor);
-  return () => text;
+  const bytes = readOnce(descriptor);
+  return () => bytes;
 }
 
 function readOnce(opened) {
-  // The files are in ASCII, which Node reads fastest as latin1.
-  const text = readFileSync(opened, "latin1");
+  const bytes = readFileSync(opened);
   closeSync(opened);
-  return text;
+  return bytes;
 }
 
-function compile(file, text) {
+/** The files are in ASCII, which Node decodes fastest as latin1. */
+function compile(file, bytes) {
+  const source = Buffer.concat([HEAD, bytes, TAIL]);
+  const options = {
+    filename: file,
+    lineOffset: -1,
+    importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
+  };
+  const start = bytes.toString("latin1", 0, COMPILE_AT_LOAD.length);
   // Bun has no V8.
-  const isEager = text.startsWith(COMPILE_AT_LOAD) && !("bun" in process.versions);
-  if (isEager) setFlagsFromString("--no-lazy");
+  if (start !== COMPILE_AT_LOAD || "bun" in process.versions) return cachedScript(source, options);
+  // A cache might lack some of this file's functions.
+  setFlagsFromString("--no-lazy");
   try {
-    return compileFunction(text, PARAMETERS, {
-      filename: file,
-      importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
-    });
+    return new Script(source.toString("latin1"), options);
   } finally {
     // With other flags, Node cannot use the code cache of its own modules.
-    if (isEager) setFlagsFromString("--lazy");
+    setFlagsFromString("--lazy");
   }
-}
-
-function requireFor(file, load) {
-  const nodeRequire = createRequire(file);
-  const require = (id) => (id.startsWith("./") ? load(join(dirname(file), id)) : nodeRequire(id));
-  return Object.assign(require, nodeRequire);
 }
