@@ -17,8 +17,8 @@ if [ "${2:-}" = --all ]; then
   printf 'FROM base\nCOPY rclone /' >"$context/Containerfile"
   "${build[@]}" --tag rclone:test "$context"
 
-  former=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast/holdfast-0.5.0
-  [ -e "$former/packed/holdfast-chart-0.5.0.tgz" ] || node "$former/scripts/release/pack.mjs"
+  former=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast/holdfast-0.6.0
+  [ -e "$former/packed/holdfast-chart-0.6.0.tgz" ] || node "$former/scripts/release/pack.mjs"
   "${build[@]}" --build-arg BASE=localhost/base --tag holdfast:former \
     --file "$former/cluster-configs/container/Containerfile" "$former/packed"
 fi

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { cached } from "../support/cache.ts";
 import { CHART, NODES, Release, valuesFor } from "./release.ts";
 
-const FORMER_CHART = cached("holdfast-0.5.0/packed/holdfast-chart-0.5.0.tgz");
+const FORMER_CHART = cached("holdfast-0.6.0/packed/holdfast-chart-0.6.0.tgz");
 
 test("the cluster scales from 1 node to 3, 5, 3, and 5 with the old volumes", async () => {
   const release = await Release.prepare("scale");
@@ -116,7 +116,7 @@ test("kubectl applies the rendered chart with 3 nodes, 1 and 3, and then with TL
 });
 
 test.each(["true", "false"])(
-  "a release of 0.5.0 upgrades; --server-side=%s",
+  "a release of 0.6.0 upgrades; --server-side=%s",
   async (isServerSide) => {
     const release = await Release.prepare("former");
     const values = `${await release.secure()},image.tag=former`;
@@ -138,7 +138,7 @@ test.each(["true", "false"])(
   },
 );
 
-test("kubectl upgrades the rendered chart 0.5.0", async () => {
+test("kubectl upgrades the rendered chart 0.6.0", async () => {
   const release = await Release.prepare("former-rendered");
   const apply = async (chart: string, tag: string, values = "") =>
     release.apply(
@@ -147,7 +147,7 @@ test("kubectl upgrades the rendered chart 0.5.0", async () => {
         chart,
       ),
     );
-  await apply(FORMER_CHART, "former");
+  await apply(FORMER_CHART, "former", "allowAnonymous=true");
   await release.kubectl("rollout status deployment holdfast-controller --timeout 5m");
   await release.write("default", "shop");
 

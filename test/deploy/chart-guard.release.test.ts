@@ -4,12 +4,10 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { freePorts, Subprocess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { cached } from "../support/cache.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { ROOT, run, WITHIN_MS } from "./tools.ts";
 
 const CHART = `${ROOT}cluster-configs/helm/holdfast`;
-const FORMER_CHART = cached("holdfast-0.5.0/cluster-configs/helm/holdfast");
 
 /** Starts an API server whose user has the token `token`. */
 async function startApiServer(directory: string, etcd: string, port: number): Promise<Subprocess> {
@@ -31,25 +29,24 @@ async function startApiServer(directory: string, etcd: string, port: number): Pr
 test("the chart rejects an upgrade that lacks a setting", {
   timeout: 2 * WITHIN_MS,
 }, async (context) => {
-  for (const tool of ["helm", "kube-apiserver", "holdfast-0.5.0"]) requireTool(tool, context);
+  for (const tool of ["helm", "kube-apiserver"]) requireTool(tool, context);
   await using cluster = await startCluster({ nodes: 1 });
   const [port = 0] = await freePorts(1);
   await using _ = await startApiServer(cluster.directory, cluster.node("n1").client, port);
   const access = `--kubeconfig=/dev/null --kube-apiserver=https://127.0.0.1:${port}
     --kube-token=token --kube-insecure-skip-tls-verify --namespace=default`;
-  const apply = (name: string, chart: string, flags = "") =>
-    run(`helm ${access} upgrade --install ${name} --no-hooks --set image.tag=a ${flags}`, chart);
+  const apply = (name: string, flags = "") =>
+    run(
+      `helm ${access} upgrade --install ${name} --no-hooks --set image.tag=a,allowSharedMachines=true ${flags}`,
+      CHART,
+    );
   await expect
-    .poll(() => apply("open", FORMER_CHART), { timeout: WITHIN_MS, interval: 1_000 })
+    .poll(() => apply("open", "--set allowAnonymous=true"), { timeout: WITHIN_MS, interval: 1_000 })
     .toContain("STATUS: deployed");
 
-  for (const flags of ["", "--reuse-values", "--reset-then-reuse-values"])
-    await expect(apply("open", CHART, flags)).rejects.toThrow("allowAnonymous=true");
-  await apply("open", CHART, "--set rootPassword.secretName=own --dry-run=server");
-  await apply("open", CHART, "--set allowAnonymous=true --reuse-values");
-  await expect(apply("open", CHART, "--reset-values")).rejects.toThrow("allowAnonymous=true");
+  await expect(apply("open", "--reset-values")).rejects.toThrow("allowAnonymous=true");
+  await apply("open", "--set rootPassword.secretName=own --dry-run=server");
 
   // A new release needs no setting, and neither does its upgrade.
-  for (const revision of [1, 2])
-    expect(await apply("closed", CHART)).toContain(`REVISION: ${revision}`);
+  for (const revision of [1, 2]) expect(await apply("closed")).toContain(`REVISION: ${revision}`);
 });

@@ -29,7 +29,7 @@ export const VITEST = "node_modules/.bin/vitest run --config test/vitest.config.
 const ETCD = ["etcd", "etcdctl"];
 const KERNEL = ["netns", "iptables", "faketime"];
 const KUBERNETES = ["podman", "netns", "iptables"];
-const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.5.0"];
+const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.6.0"];
 const SUITES = ["go", "pinned-etcd", "netns", "curl"];
 const CLUSTER = /^packages\/(raft|transport|store\/(replica|replica-host|keyspaces))\//;
 
@@ -41,7 +41,7 @@ export const GATE: readonly Part[] = [
   {
     name: "chart-guard",
     files: ["test/deploy/chart-guard.*"],
-    tools: ["helm", "kube-apiserver", "holdfast-0.5.0"],
+    tools: ["helm", "kube-apiserver"],
     watches: /^cluster-configs\/helm\//,
     estimatedMinutes: 1,
   },

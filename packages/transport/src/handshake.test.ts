@@ -43,15 +43,15 @@ describe("a node that responds with an unexpected store", () => {
 });
 
 describe("a member whose build cannot read the cluster version", () => {
-  const VERSION = 5;
+  const VERSION = NEWEST_LEVEL;
   const newer = memberIdentity(1, { readsLevel: VERSION, clusterVersion: VERSION });
 
   test("both sides reject the connection", () => {
-    const older = memberIdentity(2, { readsLevel: 4, clusterVersion: 4 });
+    const older = memberIdentity(2, { readsLevel: OLDEST_LEVEL, clusterVersion: OLDEST_LEVEL });
     const rejection = rejectionOfCaller(newer, older);
 
     expect(rejection).toMatchInlineSnapshot(
-      `"node n2: this build supports cluster versions up to 4, but the cluster is at 5: run a newer build"`,
+      `"node n2: this build supports cluster versions up to 6, but the cluster is at 7: run a newer build"`,
     );
     expect(rejectionOfCaller(older, newer)).toBe(rejection);
     expect(rejectionOfResponse(newer, expected(older), older)).toBe(rejection);
@@ -81,9 +81,24 @@ describe("below the version of the previous release", () => {
 
     expect(rejections(member(1, BELOW, false), older)).toMatchInlineSnapshot(`
       [
-        "node n2: this build supports cluster versions up to 4, but the cluster is at 5: run a newer build",
+        "node n2 supports cluster versions up to 5, but the newer nodes connect only to builds that support 6: run a newer build on n2",
       ]
     `);
+  });
+
+  test("the previous release is rejected, unless one of the two knows a later version", () => {
+    const previous = (version: FeatureLevel) => ({
+      ...member(2, version, true),
+      readsLevel: OLDEST_LEVEL,
+    });
+
+    expect(rejections(member(1, BELOW, true), previous(BELOW))).toMatchInlineSnapshot(`
+      [
+        "node n2 runs the previous release, but a rolling upgrade needs cluster version 6: upgrade all nodes at once, or run the previous release on node n1 until every member has connected or been removed",
+      ]
+    `);
+    expect(rejections(member(1, OLDEST_LEVEL, true), previous(BELOW))).toEqual([undefined]);
+    expect(rejections(member(1, BELOW, true), previous(OLDEST_LEVEL))).toEqual([undefined]);
   });
 
   test("the members of a stopped cluster connect after all have been upgraded", () => {

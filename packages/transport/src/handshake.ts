@@ -5,6 +5,7 @@ import {
   newerBuildMessage,
   OLDEST_LEVEL,
   type StoreId,
+  skippedReleaseMessage,
 } from "@holdfast/base";
 import { isReserved, type MemberProfile } from "@holdfast/raft";
 import type { PeerMessage } from "./interface/peer-messages.ts";
@@ -77,9 +78,18 @@ function ownStoreReason({ name, storeId, bootId }: PeerIdentity, caller: PeerIde
 
 /** Why `reader` may not receive data of `writer`'s cluster; `undefined` if it may. */
 function versionProblem(writer: PeerIdentity, reader: PeerIdentity): string | undefined {
-  const needed = Math.max(OLDEST_LEVEL, versionOf(writer));
-  const reads = reader.readsLevel;
-  return needed > reads ? `node ${reader.name}: ${newerBuildMessage(reads, needed)}` : undefined;
+  const { name, readsLevel: reads } = reader;
+  const written = versionOf(writer);
+  if (reads < OLDEST_LEVEL) return skippedReleaseMessage(name, reads);
+  // In such a cluster, the previous release uses formats that this build no longer supports, and
+  // accepts still older peers (decision 20).
+  if (reads === OLDEST_LEVEL && Math.max(written, versionOf(reader)) < OLDEST_LEVEL) {
+    return (
+      `node ${name} runs the previous release, but a rolling upgrade needs cluster version ${OLDEST_LEVEL}: ` +
+      `upgrade all nodes at once, or run the previous release on node ${writer.name} until every member has connected or been removed`
+    );
+  }
+  return written > reads ? `node ${name}: ${newerBuildMessage(reads, written)}` : undefined;
 }
 
 function versionOf({ membership }: PeerIdentity): FeatureLevel {

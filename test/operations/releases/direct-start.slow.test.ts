@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { NEWEST_LEVEL, OLDEST_LEVEL } from "@holdfast/base";
+import { connect, connectAdmin } from "@holdfast/client";
 import {
   type ClusterOptions,
   eventually,
@@ -27,6 +28,7 @@ import {
 import { commandOf, RELEASES, type Release, toolNameOf } from "./releases.ts";
 
 const SKIPPED = RELEASES.filter(({ level }) => level < OLDEST_LEVEL);
+const [PREVIOUS] = RELEASES;
 const FIRST = RELEASES.at(-1) as Release;
 const LONG = { timeout: 180_000 };
 const WITH_OLD_BUILD = { ...LONG, tags: "release" };
@@ -210,6 +212,76 @@ describe("a rolling upgrade that skips a release", () => {
       expect((await holdfast(["status", endpoints])).stdout).toMatch(/^DEGRADED/);
     },
   );
+});
+
+describe("a cluster of the previous release that an absent member keeps below its level", () => {
+  const release = SKIPPED[0] as Release;
+  const asRoot = { user: ROOT.username, password: ROOT.password };
+  async function heldBack(context: TestContext) {
+    requireTool(toolNameOf(PREVIOUS), context);
+    const { cluster } = await clusterOf(release);
+    const nodes = [cluster.node("n1"), cluster.node("n2")] as const;
+    const endpoints = nodes.map(({ client }) => client);
+    for (const node of nodes) node.command = commandOf(PREVIOUS);
+    await Promise.all(nodes.map((node) => node.start()));
+    await contentOf(endpoints, release);
+    await expectWritable(endpoints);
+    await using store = await connect(endpoints, asRoot);
+    await store.put("lasting", "a legacy shared lease", { ttlSeconds: 3_600 });
+    const content = await contentOf(endpoints, release);
+    expect(await hasVersion(nodes, OLDEST_LEVEL)).toBe(false);
+    return { cluster, nodes, endpoints, content };
+  }
+
+  test("has all its data after it was killed and upgraded", LONG, async (context) => {
+    const { cluster, nodes, endpoints, content } = await heldBack(context);
+    await Promise.all(nodes.map((node) => node.kill()));
+
+    for (const node of nodes) node.command = COMMAND_PATH;
+    await Promise.all(nodes.map((node) => node.start()));
+
+    expect(await contentOf(endpoints, release)).toEqual(content);
+    await untilVersion(nodes, OLDEST_LEVEL);
+    await cluster.node("n3").start();
+    await untilVersion(cluster.nodes, NEWEST_LEVEL);
+    expect(await contentOf([cluster.node("n3").client], release)).toEqual(content);
+    await expectWritable(cluster.endpoints);
+  });
+
+  test("rejects a rolling restart before a node stops", LONG, async (context) => {
+    const { nodes, endpoints, content } = await heldBack(context);
+    const run = (...args: string[]) =>
+      holdfast([...args, `--endpoints=${endpoints}`, `--user=${ROOT.username}:${ROOT.password}`]);
+    // The command would not begin without a voter.
+    using admin = connectAdmin(endpoints, asRoot);
+    const call = { timeoutMs: 30_000 };
+    const ids = (await admin.members(call)).filter(({ name }) => name !== "n3").map(({ id }) => id);
+    await admin.change({ kind: "set-voters", ids }, call);
+
+    expect((await run("cluster", "rolling-restart", "--force")).stderr).toMatchInlineSnapshot(`
+      "error EARLIER_BUILD: a rolling upgrade needs cluster version 6, which the cluster cannot reach without n3, so no node was restarted. Start each absent member with version 0.6.0, or remove it. Or stop all nodes and then start them
+        next: see docs/guides/maintain.md#upgrade
+      "
+    `);
+    expect(nodes.every((node) => node.isRunning)).toBe(true);
+    expect(await contentOf(endpoints, release)).toEqual(content);
+  });
+
+  test("leaves out a node that is upgraded by hand, which can go back", LONG, async (context) => {
+    const { nodes, endpoints, content } = await heldBack(context);
+    const [node] = nodes;
+
+    await node.stop();
+    node.command = COMMAND_PATH;
+    await node.start();
+    await node.untilLogged(`a rolling upgrade needs cluster version ${OLDEST_LEVEL}`);
+    await node.stop();
+    node.command = commandOf(PREVIOUS);
+    await node.start();
+
+    expect(await contentOf([node.client], release)).toEqual(content);
+    await expectWritable(endpoints);
+  });
 });
 
 /** Returns a stopped cluster with the directories of a release, and what they contain. */

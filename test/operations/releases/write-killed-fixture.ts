@@ -5,7 +5,6 @@ import { execFileSync } from "node:child_process";
 import { cp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { SIXTH_LEVEL } from "@holdfast/base";
 import { connect } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import type { Etcd3 } from "etcd3";
@@ -177,7 +176,7 @@ class OldCluster {
       await eventually(() => this.#with(user, (client) => client.get("any").exec()));
       await this.#with(user, (client) => writeRound(client, `${round} of ${user.username}`));
     }
-    if (this.#release.level < SIXTH_LEVEL) return;
+    if (this.#release.level < 6) return;
     await using store = await connect(this.endpoints, {
       user: ROOT.username,
       password: ROOT.password,

@@ -3,7 +3,11 @@
 {{- fail "pod names must be DNS labels: use a release name of at most 37 characters that starts with a letter and contains no dots" }}
 {{- end }}
 {{- $name := include "holdfast.name" . }}
-{{- if and (not (or .Values.rootPassword.secretName .Values.allowAnonymous)) (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) (not (lookup "v1" "Secret" .Release.Namespace (print $name "-password"))) }}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- if and $set (or (ne $set.spec.updateStrategy.type "OnDelete") (hasKey $set.metadata.annotations "holdfast/has-replicas")) }}
+{{- fail "this release began with chart 0.2.0, so Helm would scale it to one pod: first follow \"A release that began with chart 0.2.0\" in docs/guides/helm.md" }}
+{{- end }}
+{{- if and (not (or .Values.rootPassword.secretName .Values.allowAnonymous)) $set (not (lookup "v1" "Secret" .Release.Namespace (print $name "-password"))) }}
 {{- fail "a new password would lock out the clients of this release: set rootPassword.secretName, or allowAnonymous=true" }}
 {{- end }}
 {{- if and (gt (int .Values.nodes) 1) (not (kindIs "bool" .Values.allowSharedMachines)) (not (include "holdfast.ownMachineRule" .)) }}

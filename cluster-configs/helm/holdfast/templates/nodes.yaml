@@ -131,12 +131,9 @@ metadata:
   annotations:
     holdfast/nodes: "{{ .Values.nodes }}"
     holdfast/declaration: {{ include "holdfast.declaration" . }}
-    {{- if include "holdfast.formerFields" . }}
-    holdfast/has-replicas: "true"
-    {{- end }}
 spec:
   # The controller scales and replaces the pods.
-  {{- include "holdfast.formerFields" . | default "updateStrategy: { type: OnDelete }" | nindent 2 }}
+  updateStrategy: { type: OnDelete }
   {{- include "holdfast.statefulSet" . }}
 ---
 apiVersion: policy/v1

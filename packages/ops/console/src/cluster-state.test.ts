@@ -79,6 +79,7 @@ const REPORT: NodeReport = {
   lastIndex: 9,
   committed: 9,
   applied: 9,
+  isRoot: true,
   stateBytes: 100,
   quotaBytes: -1,
   diskFreeBytes: 1e9,
@@ -105,12 +106,10 @@ const ALARM = coded({
 });
 const about = (name: string) => expect.stringContaining(name);
 
-test("the latest report that says so decides whether the user is root, even if it is stale", () => {
+test("the latest report decides whether the user is root, even if it is stale", () => {
   const isRoot = (given: Parameters<typeof clusterOf>[0]) => isRootIn(clusterOf(given));
   const [root, revoked] = [{ isRoot: true }, { isRoot: false, committed: 10 }];
 
-  // The other nodes run 0.5.0, which sends sizes to all users.
-  expect.soft(isRoot({ reports: { n2: { isRoot: false } } })).toBe(false);
   expect.soft(isRoot({ reports: { n2: root }, down: ["n1", "n2", "n3"] })).toBe(true);
   expect.soft(isRoot({ reports: { n1: root, n2: revoked }, down: ["n1"] })).toBe(false);
 });

@@ -127,8 +127,7 @@ function latestReport(nodes: readonly SeenNode[]): NodeReport | undefined {
 
 /** Whether the user has the role `root`, or authentication is off. Stale reports count too. */
 export function isRootIn({ nodes }: ClusterState): boolean {
-  const knowing = nodes.filter(({ report }) => report?.isRoot !== undefined);
-  return latestReport(knowing)?.isRoot === true;
+  return latestReport(nodes)?.isRoot === true;
 }
 
 /** Returns the named keyspaces, by name. */

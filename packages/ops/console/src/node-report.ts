@@ -23,8 +23,8 @@ export interface NodeReport
   readonly lastIndex: number;
   readonly committed: number;
   readonly applied: number;
-  /** Whether the user has the role `root`, or authentication is off. 0.5.0 does not report it. */
-  readonly isRoot?: boolean;
+  /** Whether the user has the role `root`, or authentication is off. */
+  readonly isRoot: boolean;
   /** Only for the role `root`, because it includes keys that other users may not read. */
   readonly stateBytes?: number;
   /** Size limit of the state; negative if there is none. */

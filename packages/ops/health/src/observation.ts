@@ -8,7 +8,7 @@ export interface ClusterEvent {
   readonly number: number;
   readonly severity: string;
   readonly kind: string;
-  /** Stable. Absent, like `fields`, if a node before 0.5.0 has recorded or relayed the event. */
+  /** Stable. Absent, like `fields`, if a node before 0.5.0 has recorded the event. */
   readonly code?: string;
   readonly fields?: Readonly<Record<string, string | number>>;
   /** Human-readable. */

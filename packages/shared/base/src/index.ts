@@ -49,7 +49,7 @@ export {
   newerBuildMessage,
   OLDEST_LEVEL,
   SEVENTH_LEVEL,
-  SIXTH_LEVEL,
+  skippedReleaseMessage,
 } from "./feature-level.ts";
 export {
   alternatives,

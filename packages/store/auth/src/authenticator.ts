@@ -12,7 +12,7 @@ import {
 import { isValidIn } from "@holdfast/config";
 import type { AuthorizedCall } from "@holdfast/grpc-http2";
 import { invalid, precondition, type WireStatus } from "@holdfast/protocol";
-import { AUTH_NAME_BYTES_MAX, TOKEN_KEYS_LEVEL, type UserName } from "@holdfast/protocol/commands";
+import { AUTH_NAME_BYTES_MAX, type UserName } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import type { Auth, User } from "@holdfast/state-machine";
 import type { JwtTokens } from "./jwt-tokens.ts";
@@ -95,7 +95,6 @@ export class Authenticator {
   /** The users whose rejected certificate or JWT has been logged. */
   readonly #reported = new BoundedMap<string, true>(REMEMBERED_MAX);
   #announcing: Promise<void> | undefined;
-  #signsWithSecret = true;
 
   constructor(
     replica: ReplicaApi,
@@ -150,7 +149,6 @@ export class Authenticator {
     const { auth } = this.#replica;
     const { publicKey } = this.#tokens;
     if (!auth?.isEnabled || auth.hasTokenKey(publicKey)) return;
-    if (this.#keysOf(auth).signsWithSecret) return;
     this.#options.shareKey?.(publicKey);
     if (this.#replica.status().lacksQuorum) return;
     this.#announcing ??= Promise.allSettled([
@@ -170,10 +168,8 @@ export class Authenticator {
   }
 
   #keysOf(auth: Auth): TokenKeys {
-    this.#signsWithSecret &&= this.#replica.status().membership.clusterVersion < TOKEN_KEYS_LEVEL;
     return {
       secret: auth.secret,
-      signsWithSecret: this.#signsWithSecret,
       hasTokenKey: (publicKey) =>
         auth.hasTokenKey(publicKey) ||
         [...this.#sharedKeys.values()].some((key) => key.equals(publicKey)),

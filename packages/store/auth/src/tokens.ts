@@ -1,11 +1,4 @@
-import {
-  createHmac,
-  createPublicKey,
-  generateKeyPairSync,
-  sign,
-  timingSafeEqual,
-  verify,
-} from "node:crypto";
+import { createPublicKey, generateKeyPairSync, sign, verify } from "node:crypto";
 import type { Identity } from "@holdfast/api";
 import { BoundedMap } from "@holdfast/base";
 
@@ -24,10 +17,6 @@ interface Claims extends Identity {
 /** What the replicated state says about tokens. */
 export interface TokenKeys {
   readonly secret: Uint8Array;
-  /**
-   * Whether the cluster version is so low that the secret itself signs tokens, with HMAC-SHA256.
-   */
-  readonly signsWithSecret: boolean;
   hasTokenKey(publicKey: Uint8Array): boolean;
 }
 
@@ -46,7 +35,7 @@ export class Tokens {
   readonly #now: () => number;
   readonly #prefix: string;
   readonly #verified = new BoundedMap<string, Claims>(REMEMBERED_MAX);
-  #keys: TokenKeys | undefined;
+  #secret: Uint8Array | undefined;
 
   /** @param now the wall-clock time in ms since the epoch */
   constructor(now: () => number, keyspace?: { readonly name: string; readonly id: number }) {
@@ -58,17 +47,13 @@ export class Tokens {
 
   sign(
     { name, since }: Required<Pick<Identity, "name" | "since">>,
-    { secret, signsWithSecret }: TokenKeys,
+    { secret }: TokenKeys,
     lifeMs: number = TOKEN_SECONDS * 1000,
   ): string {
     const claims: Claims = { name, since, expires: (this.#now() + lifeMs) / 1000 };
     const text = this.#prefix + Buffer.from(JSON.stringify(claims)).toString("base64url");
-    const proof = signsWithSecret
-      ? hmacOf(text, secret)
-      : Buffer.concat([
-          this.publicKey,
-          sign(null, signedBytes(text, secret), this.#pair.privateKey),
-        ]);
+    const signature = sign(null, signedBytes(text, secret), this.#pair.privateKey);
+    const proof = Buffer.concat([this.publicKey, signature]);
     return `${text}.${proof.toString("base64url")}`;
   }
 
@@ -77,8 +62,8 @@ export class Tokens {
    * signature.
    */
   verify(token: string, keys: TokenKeys): Identity | undefined {
-    if (this.#keys?.secret !== keys.secret || this.#keys.signsWithSecret !== keys.signsWithSecret) {
-      this.#keys = keys;
+    if (this.#secret !== keys.secret) {
+      this.#secret = keys.secret;
       this.#verified.clear();
     }
     const claims = this.#verified.get(token) ?? this.#check(token, keys);
@@ -98,8 +83,6 @@ export class Tokens {
   }
 
   #proves(proof: Buffer, text: string, keys: TokenKeys): boolean {
-    const hmac = hmacOf(text, keys.secret);
-    if (proof.length === hmac.length) return keys.signsWithSecret && timingSafeEqual(proof, hmac);
     if (proof.length !== PUBLIC_KEY_BYTES + SIGNATURE_BYTES) return false;
     const signer = proof.subarray(0, PUBLIC_KEY_BYTES);
     if (!signer.equals(this.publicKey) && !keys.hasTokenKey(signer)) return false;
@@ -121,10 +104,6 @@ export class Tokens {
 /** Returns the keyspace that a token names, without verifying the token. */
 export function keyspaceOfToken(token: string): string | undefined {
   return token.includes("~") ? /^([^~]+)~\d+~/.exec(token)?.[1] : undefined;
-}
-
-function hmacOf(text: string, secret: Uint8Array): Buffer {
-  return createHmac("sha256", secret).update(text).digest();
 }
 
 function signedBytes(text: string, secret: Uint8Array): Buffer {

@@ -19,6 +19,6 @@ export async function fenceIfOld(
   if (!(await fenceDirectory(storage.files))) return;
   logger.warn(
     { code: "directory-upgraded", event: "cluster-version", path: storage.path },
-    "upgraded the data directory: earlier versions can no longer open it",
+    "upgraded the data directory: versions before 0.6.0 can no longer open it",
   );
 }

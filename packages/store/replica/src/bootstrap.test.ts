@@ -320,6 +320,6 @@ test("a node forms no cluster with a build before the previous release", async (
 
   expect(nodes.joined.size).toBe(0);
   expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
-    `"node n3: this build supports cluster versions up to 4, but the cluster is at 5: run a newer build"`,
+    `"node n3 supports cluster versions up to 5, but the newer nodes connect only to builds that support 6: run a newer build on n3"`,
   );
 });

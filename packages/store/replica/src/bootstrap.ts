@@ -13,6 +13,7 @@ import {
   type Random,
   randomWireId,
   type StoreId,
+  skippedReleaseMessage,
 } from "@holdfast/base";
 import type { MemberProfile, Membership } from "@holdfast/raft";
 import type { PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
@@ -297,11 +298,8 @@ export class Bootstrap {
     const founders = [self, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
     const [first] = founders;
     const old = founders.find(({ readsLevel }) => readsLevel < OLDEST_LEVEL);
-    if (old !== undefined) {
-      return this.#keepWaiting(
-        `node ${old.name}: ${newerBuildMessage(old.readsLevel, OLDEST_LEVEL)}`,
-      );
-    }
+    if (old !== undefined)
+      return this.#keepWaiting(skippedReleaseMessage(old.name, old.readsLevel));
     if (founders.every(({ isStandby }) => isStandby === true)) {
       return this.#keepWaiting("only standbys are responding, but a cluster requires a voter");
     }

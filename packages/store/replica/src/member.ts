@@ -515,6 +515,7 @@ export class Member {
     this.ownMembership.changed(indexed);
     this.#peers.changed(indexed);
     this.admin.clusterVersion.check();
+    this.#appender.resume();
     this.#limits.check();
   }
 

@@ -29,7 +29,7 @@ export interface SnapshotProgress
   extends Pick<SnapshotTransfer, "direction" | "bytes" | "seconds"> {
   /** The name of the other node. */
   readonly peer: string;
-  /** `undefined` until the first chunk, and for the row stream of a cluster below version 0.5.0. */
+  /** `undefined` until the first chunk, and for a row stream. */
   readonly totalBytes: number | undefined;
   /** Set while the snapshot does not fit: the receiver needs at least this much more disk space. */
   readonly missingBytes?: number;

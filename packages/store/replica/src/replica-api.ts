@@ -107,7 +107,7 @@ export const NO_LEASES: LeaseCounts = Object.freeze({
 /** The fields of `PutOperation` that a node adds to a put with a TTL. */
 export interface PutTime {
   readonly writtenAtMs: number;
-  readonly clockOffsetMs?: number;
+  readonly clockOffsetMs: number;
 }
 
 /**

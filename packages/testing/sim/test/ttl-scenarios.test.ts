@@ -1,4 +1,4 @@
-import { SEVENTH_LEVEL, SIXTH_LEVEL } from "@holdfast/base";
+import { OLDEST_LEVEL, SEVENTH_LEVEL } from "@holdfast/base";
 import type { Transaction } from "@holdfast/client";
 import { expect, test } from "vitest";
 import type { Machine } from "../src/machine/machine.ts";
@@ -211,7 +211,7 @@ test.each([1, 2, 3, 4])(
   },
 );
 
-test.each([SIXTH_LEVEL, SEVENTH_LEVEL])(
+test.each([OLDEST_LEVEL, SEVENTH_LEVEL])(
   "at level %i, a TTL does not run while its put waits for an election",
   async (level) => {
     const cluster = await Scenario.start({}, 1, level);
@@ -319,7 +319,7 @@ test.each([
 test.each([0, 24, -24])(
   "keys expire on time before, during and after an upgrade from level 6; a clock is off by %i h",
   async (hours) => {
-    const cluster = await Scenario.start({}, 1, SIXTH_LEVEL);
+    const cluster = await Scenario.start({}, 1, OLDEST_LEVEL);
     cluster.followers[0].wallClockOffsetMs = hours * HOUR_MS;
     await expectExpiry(cluster, "before", await put(cluster, "before", 15), SKEW_MS);
     const deadlines: number[] = [];

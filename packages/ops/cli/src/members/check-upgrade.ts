@@ -1,4 +1,5 @@
-import type { NodeUp } from "@holdfast/client";
+import { codeOf, OLDEST_LEVEL } from "@holdfast/base";
+import type { Holdfast, NodeUp } from "@holdfast/client";
 import { RestartUnsafeError } from "./safe-to-stop.ts";
 import {
   acceptsUnboundNames,
@@ -7,11 +8,8 @@ import {
   hasExternalUsers,
 } from "./unbound-users.ts";
 
-/** These versions start without the settings for anonymous access and for the JWT audience. */
-const PERMISSIVE_VERSION = /^0\.[0-5]\./;
-
 /** This version does not connect to these (decision 20). */
-const SKIPPED_VERSION = /^0\.[0-4]\./;
+const SKIPPED_VERSION = /^0\.[0-5]\./;
 
 /**
  * Checks that a node of this version could rejoin the running ones. Otherwise the first node that
@@ -33,29 +31,34 @@ export async function checkNoReleaseIsSkipped(
 }
 
 /**
- * Checks that the running settings of nodes would work with this version. A node of an earlier
- * version cannot tell whether its file has been corrected, because it rejects the new fields.
+ * Checks that a cluster of version 0.6.0 has reached its own feature level, which an absent member
+ * prevents. Those nodes do not report the level, but below it they reject a numeric comparison.
  *
- * @throws RestartUnsafeError
+ * @throws EarlierBuildError
  */
-export async function checkUpgrade(
-  nodes: readonly { readonly name: string; readonly node: NodeUp }[],
-  timeoutMs: number,
+export async function checkClusterVersion(
+  store: Holdfast,
+  absent: readonly string[],
 ): Promise<void> {
-  for (const { name, node } of nodes) {
-    if (!PERMISSIVE_VERSION.test(node.description?.version ?? "")) continue;
-    const problems = await problemsOf(name, node, { timeoutMs });
-    if (problems.length === 0) continue;
-    const lines = problems.map((problem) => `  ${problem}\n`).join("");
-    throw new RestartUnsafeError(
-      `${name} would not work after a restart with its running settings:\n${lines}when holdfast serve --check passes on every machine, add --checked to this command`,
+  const key = crypto.randomUUID();
+  try {
+    // Nodes check only writes. This one changes nothing, because the key does not exist.
+    await store.txn({
+      compare: [{ key, is: "less", value: 0 }],
+      then: [{ kind: "delete", keys: key }],
+    });
+  } catch (failure) {
+    // The SDK retries that rejection until its timeout.
+    if (!(failure instanceof Error) || codeOf(failure.cause) !== "CLUSTER_VERSION") throw failure;
+    const { EarlierBuildError } = await import("@holdfast/storage");
+    throw new EarlierBuildError(
+      `a rolling upgrade needs cluster version ${OLDEST_LEVEL}, which the cluster cannot reach without ${absent.join(" and ")}, so no node was restarted. Start each absent member with version 0.6.0, or remove it. Or stop all nodes and then start them`,
     );
   }
-  await checkTenants(nodes, timeoutMs);
 }
 
 /** @throws RestartUnsafeError if a user of a named keyspace may lose access */
-async function checkTenants(
+export async function checkTenants(
   nodes: readonly { readonly node: NodeUp }[],
   timeoutMs: number,
 ): Promise<void> {
@@ -75,50 +78,4 @@ async function checkTenants(
   throw new RestartUnsafeError(
     `this version accepts a certificate or a JWT in a named keyspace only if its name is bound to it, so no node was restarted:\n${lines}${BINDING_REMEDY}. If others remain, add --checked to this command when holdfast serve --check passes on every machine`,
   );
-}
-
-async function problemsOf(
-  name: string,
-  { endpoint, description }: NodeUp,
-  call: { readonly timeoutMs: number },
-): Promise<readonly string[]> {
-  const { AdminEndpoint, AuthEndpoint } = await import("@holdfast/client");
-  const {
-    CLIENT_ACCESS_REMEDY,
-    ConfigError,
-    isLoopbackAddress,
-    needsUsers,
-    parseClusterConfig,
-    peerAccessProblem,
-  } = await import("@holdfast/config");
-  using admin = new AdminEndpoint(endpoint);
-  using auth = new AuthEndpoint(endpoint);
-  const text = await admin.clusterFile(call);
-  try {
-    const config = parseClusterConfig(text, "cluster file");
-    const own = config.nodes.find(({ id }) => id === name);
-    // These are the settings of holdfast-etcd, whose flags keep their meaning.
-    const isEtcd = config.cluster === "etcd" && config.healing.promoteStandbys === false;
-    if (own === undefined || isEtcd) return [];
-    const { client, peer } = config.tls;
-    // With `checkHost`, a node does not warn of a shared CA.
-    const acceptsClients =
-      peer?.checkHost && peer.allowedNames === undefined
-        ? client?.trustedCaFile === peer.trustedCaFile
-        : description?.warnings.some(({ code }) => code === "shared-ca") === true;
-    const ofPeers = peerAccessProblem(config, own.peer, acceptsClients);
-    // The file has only the advertised addresses. A node that other machines reach may listen for
-    // clients on all interfaces, such as in a container that publishes its port on `localhost`.
-    const mayListen = isLoopbackAddress(own.client) ? own.peer : own.client;
-    const isClosed = needsUsers(config, mayListen) && !(await auth.status(call)).enabled;
-    return [
-      ...(ofPeers ? [new ConfigError("cluster file", [ofPeers]).message] : []),
-      ...(isClosed ? [`it would serve no clients: ${CLIENT_ACCESS_REMEDY}`] : []),
-    ];
-  } catch (error) {
-    if (!(error instanceof ConfigError)) throw error;
-    // The line numbers are not those of the operator's file.
-    const problems = error.problems.map((problem) => ({ ...problem, line: undefined }));
-    return problems.map((problem) => new ConfigError("cluster file", [problem]).message);
-  }
 }

@@ -50,7 +50,6 @@ export {
   permissionFields,
   type RoleName,
   readPermission,
-  TOKEN_KEYS_LEVEL,
   type UserName,
 } from "./operations/auth.ts";
 export type { CompactOperation } from "./operations/compact.ts";
@@ -75,7 +74,6 @@ export {
   belowSeventhLevel,
   isInRange,
   needsSeventhLevel,
-  needsSixthLevel,
   putsOf,
   sumInByteOrder,
 } from "./operations/txn-parts.ts";

@@ -1,5 +1,4 @@
-// The steps of long-running calls that a member sends to a peer (decision 86). Members before
-// version 0.5.0 do not serve them, so the sender falls back to its own replica.
+// The steps of long-running calls that a member sends to a peer (decision 86).
 import { assert, type Revision } from "@holdfast/base";
 import {
   decodeResults,

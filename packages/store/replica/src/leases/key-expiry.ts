@@ -5,7 +5,6 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import { CHECKPOINT_MS } from "./lease-policy.ts";
-import type { PutDates } from "./put-dates.ts";
 import type { TtlClock } from "./ttl-clock.ts";
 
 export interface KeyExpiryDeps extends Pick<MemberContext, "clock" | "logger"> {
@@ -13,7 +12,6 @@ export interface KeyExpiryDeps extends Pick<MemberContext, "clock" | "logger"> {
   readonly state: Pick<ActiveState, "machine">;
   readonly session: Pick<NodeSession, "propose">;
   readonly ttlClock: Pick<TtlClock, "now">;
-  readonly putDates: Pick<PutDates, "supportsDeadlines">;
 }
 
 const PROPOSAL_MS: Millis = 5_000;
@@ -74,15 +72,14 @@ export class KeyExpiry {
     const { deadlines, leases } = this.#deps.state.machine;
     // The first expiry also protects the legacy shared leases from clients.
     const mustStart = deadlines.clock === undefined && leases.sharedCount > 0;
-    return mustStart && this.#deps.putDates.supportsDeadlines ? 0 : deadlines.nextMs;
+    return mustStart ? 0 : deadlines.nextMs;
   }
 
   #step(): Promise<Millis> | Millis | undefined {
-    const { core, state, ttlClock, putDates } = this.#deps;
+    const { core, state, ttlClock } = this.#deps;
     const { deadlines, alarms } = state.machine;
     this.#awaitedMs = core.isLeader ? this.#nextMs : Number.POSITIVE_INFINITY;
-    if (this.#awaitedMs === Number.POSITIVE_INFINITY || !putDates.supportsDeadlines)
-      return undefined;
+    if (this.#awaitedMs === Number.POSITIVE_INFINITY) return undefined;
     const now = ttlClock.now();
     if (now === undefined) return RETRY_MS;
     const logged = deadlines.clock ?? { timeMs: 0, offsetMs: 0 };

@@ -57,7 +57,7 @@ export class MemberLeases {
     this.ttlClock = ttlClock;
     this.putDates = new PutDates({ ...deps, ttlClock });
     this.overdue = new OverdueKeys(deps);
-    this.#expiry = new KeyExpiry({ ...deps, ttlClock, putDates: this.putDates });
+    this.#expiry = new KeyExpiry({ ...deps, ttlClock });
     this.#leaderRenewals = new LeaderRenewals(deps, this.#keeper);
     this.renewals = new LeaseRenewals(deps, deps.core, deps.session, this.#leaderRenewals);
     this.timeToLive = new TtlRequests({

@@ -1,4 +1,4 @@
-import { type Clock, type Millis, SEVENTH_LEVEL, SIXTH_LEVEL, type Term } from "@holdfast/base";
+import { type Clock, type Millis, SEVENTH_LEVEL, type Term } from "@holdfast/base";
 import type { TtlTime } from "@holdfast/protocol/commands";
 import { resumeTtlClock } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
@@ -29,34 +29,16 @@ export class PutDates {
   readonly #deps: PutDatesDeps;
   /** An upper bound of a leader's clock, at a time of this member's monotonic clock. */
   #reported: (TtlTime & { readonly term: Term; readonly at: Millis }) | undefined;
-  #isLevelCommitted = false;
 
   constructor(deps: PutDatesDeps) {
     this.#deps = deps;
   }
 
-  /** An older build may still return while the entry that raises the version can be truncated. */
-  get supportsDeadlines(): boolean {
-    const { core, state } = this.#deps;
-    // A logged clock proves the level, even while a later membership change is uncommitted.
-    if (state.machine.deadlines.clock !== undefined) return true;
-    const { membership, membershipIndex, commit } = core.status();
-    if (membership.clusterVersion < SIXTH_LEVEL) return false;
-    this.#isLevelCommitted ||= membershipIndex <= commit;
-    return this.#isLevelCommitted;
-  }
-
   /** See {@link import("../replica-api.ts").ReplicaLeases.putTime}. */
   putTime(): PutTime | undefined {
-    const { core, clusterClock, ttlClock } = this.#deps;
-    const { clusterVersion } = core.status().membership;
-    if (clusterVersion >= SEVENTH_LEVEL) return undefined;
-    if (clusterVersion < SIXTH_LEVEL) {
-      // Without the clocks of a majority, the keys follow the rules of leases.
-      const wallMs = clusterClock.latest();
-      return wallMs === undefined ? undefined : { writtenAtMs: Math.max(0, Math.ceil(wallMs)) };
-    }
-    const time = this.supportsDeadlines ? (ttlClock.now() ?? this.#estimate()) : undefined;
+    const { core, ttlClock } = this.#deps;
+    if (core.status().membership.clusterVersion >= SEVENTH_LEVEL) return undefined;
+    const time = ttlClock.now() ?? this.#estimate();
     if (time === undefined)
       throw new NoLeaderError("this node is waiting for the leader's clock, which a TTL needs");
     return { writtenAtMs: Math.ceil(time.timeMs), clockOffsetMs: time.offsetMs };

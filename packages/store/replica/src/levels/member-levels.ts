@@ -1,10 +1,5 @@
-import { type FeatureLevel, type MemberId, SEVENTH_LEVEL, SIXTH_LEVEL } from "@holdfast/base";
-import {
-  decodeBatch,
-  needsSeventhLevel,
-  needsSixthLevel,
-  type Operation,
-} from "@holdfast/protocol/commands";
+import { type FeatureLevel, type MemberId, SEVENTH_LEVEL } from "@holdfast/base";
+import { decodeBatch, needsSeventhLevel, type Operation } from "@holdfast/protocol/commands";
 import { isReserved } from "@holdfast/raft";
 import type { PeerMessage, PeerNetwork } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
@@ -33,10 +28,8 @@ export class MemberLevels {
    * write it.
    */
   rejection(operation: Operation): ClusterVersionError | undefined {
-    const version = this.#clusterVersion;
-    if (version < SEVENTH_LEVEL && needsSeventhLevel(operation))
+    if (this.#clusterVersion < SEVENTH_LEVEL && needsSeventhLevel(operation))
       return this.#rejectionOf(SEVENTH_LEVEL);
-    if (version < SIXTH_LEVEL && needsSixthLevel(operation)) return this.#rejectionOf(SIXTH_LEVEL);
     return this.#rejectionOf(this.#build.operations[operation.kind]);
   }
 

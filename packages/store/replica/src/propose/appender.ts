@@ -1,4 +1,4 @@
-import { SEVENTH_LEVEL } from "@holdfast/base";
+import { OLDEST_LEVEL, SEVENTH_LEVEL } from "@holdfast/base";
 import { datedEntry, type TtlTime } from "@holdfast/protocol/commands";
 import type { Outcome, Token } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
@@ -37,11 +37,14 @@ export class Appender {
     this.resume();
   }
 
-  /** Call this when the clock may have started, or the leader has changed. */
+  /** Call this when the clock may have started, or the leader or the membership has changed. */
   resume(): void {
     if (this.#waiting.length === 0) return;
     const { core } = this.#deps;
-    const needsTime = core.isLeader && core.status().membership.clusterVersion >= SEVENTH_LEVEL;
+    const { clusterVersion } = core.status().membership;
+    // Batches use the formats of that level, so they follow the entry that raises the version.
+    if (core.isLeader && clusterVersion < OLDEST_LEVEL) return;
+    const needsTime = core.isLeader && clusterVersion >= SEVENTH_LEVEL;
     const time = needsTime ? this.#now() : undefined;
     if (needsTime && time === undefined) return;
     this.#waitingBytes = 0;

@@ -15,7 +15,7 @@ export interface ClusterEvent {
   readonly severity: "info" | "warn" | "error";
   /** Such as `election`. */
   readonly kind: string;
-  /** Stable. Absent, like `fields`, if a node before 0.5.0 has recorded or relayed the event. */
+  /** Stable. Absent, like `fields`, if a node before 0.5.0 has recorded the event. */
   readonly code?: string | undefined;
   readonly fields?: EventFields | undefined;
   /** Human-readable. */
@@ -24,7 +24,7 @@ export interface ClusterEvent {
 
 export type EventFields = Readonly<Record<string, string | number>>;
 
-/** Checks an event from the file or from a peer. Nodes before 0.5.0 ignore the last two fields. */
+/** Checks an event from the file or from a peer. */
 export const EVENT: z.ZodType<ClusterEvent> = z.object({
   node: z.string(),
   number: COUNT,

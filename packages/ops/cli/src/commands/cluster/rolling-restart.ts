@@ -3,12 +3,17 @@ import type { ClusterMember, NodeUp } from "@holdfast/client";
 import type { ClusterView } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
-import { checkNoReleaseIsSkipped, checkUpgrade } from "../../members/check-upgrade.ts";
+import {
+  checkClusterVersion,
+  checkNoReleaseIsSkipped,
+  checkTenants,
+} from "../../members/check-upgrade.ts";
 import { nameOf } from "../../members/find-member.ts";
 import { NodesNotReadyError, untilReady, untilSafeToStop } from "../../members/safe-to-stop.ts";
 import { TransferMonitor } from "../../members/transfer-monitor.ts";
 import { ask, queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
+import { withStore } from "../../with-client.ts";
 
 export interface RollingRestartOptions extends GlobalOptions {
   readonly force?: boolean | undefined;
@@ -49,7 +54,10 @@ export async function rollingRestart(
   let view = await askAll();
   let plan = planRestarts(view, done);
   await checkNoReleaseIsSkipped(plan.waiting);
-  if (!options.checked) await checkUpgrade(plan.waiting, timeoutMs);
+  const isUpgrade = plan.waiting.some(({ node }) => node.description?.featureLevel === 0);
+  if (isUpgrade && plan.skipped.length > 0)
+    await withStore(terminal, options, (store) => checkClusterVersion(store, plan.skipped));
+  if (!options.checked) await checkTenants(plan.waiting, timeoutMs);
   while (plan.waiting[0] !== undefined) {
     const { name, node } = plan.waiting[0];
     if (!force) await untilSafeToStop(name, askAll, transfers);

@@ -1,4 +1,4 @@
-import { type ByteString, type FeatureLevel, fromByteString, toByteString } from "@holdfast/base";
+import { type ByteString, fromByteString, toByteString } from "@holdfast/base";
 import type { MessageField } from "../codec/message-codec.ts";
 import { bytesAt, choiceAt, type Fields, fieldsOf } from "../codec/message-fields.ts";
 import { type OperationFormat, type RevisionResult, revisionResult } from "../operation-format.ts";
@@ -40,13 +40,10 @@ export type AuthChange =
       readonly role: RoleName;
       readonly range: Pick<Permission, "key" | "rangeEnd">;
     }
-  /** A node announces the public key of its tokens. Only from {@link TOKEN_KEYS_LEVEL} on. */
+  /** A node announces the public key of its tokens. From feature level 6 on. */
   | { readonly action: "token-key"; readonly publicKey: Uint8Array }
   /** Unlike `user-password`, it also works if root has no password. From feature level 7 on. */
   | { readonly action: "root-password"; readonly password: Uint8Array };
-
-/** From this cluster version on, each node signs tokens with its own key, not with the secret. */
-export const TOKEN_KEYS_LEVEL: FeatureLevel = 6;
 
 /**
  * The encoded fields of each action. An action is encoded as its position here, so new ones are

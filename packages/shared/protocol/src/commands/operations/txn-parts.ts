@@ -16,18 +16,10 @@ export function putsOf(
 }
 
 /** The comparisons of an operation at any depth. */
-export function comparesOf(operation: AnyOperation, into: Compare[] = []): readonly Compare[] {
+function comparesOf(operation: AnyOperation, into: Compare[] = []): readonly Compare[] {
   if (operation.kind === "txn") into.push(...operation.compares);
   for (const inner of branchesOf(operation)) comparesOf(inner, into);
   return into;
-}
-
-/** Whether an operation has a bound, an append or a numeric comparison. */
-export function needsSixthLevel(operation: Operation): boolean {
-  return (
-    putsOf(operation).some(({ bounds, isAppend }) => bounds !== undefined || isAppend) ||
-    comparesOf(operation).some(({ target }) => target === "integer")
-  );
 }
 
 /** Whether an operation has a deletion that spares claims, or resets root's password. */
