@@ -55,7 +55,7 @@ export function createFixture() {
     term: 1,
     behind: false,
     policy: "accept" as ProposalPolicy,
-    clusterVersion: 2,
+    clusterVersion: 6,
   };
   const log: Proposal[] = [];
   const core = {
@@ -78,14 +78,15 @@ export function createFixture() {
         log.push({ bytes: batchOfEntry(payload), settle });
     },
   };
-  const build = { newest: 2, operations: { "lease-grant": 2 }, messages: {} };
+  const build = { newest: 7, operations: { "lease-grant": 7 }, messages: {} };
   const levels = new MemberLevels(build, core, { announcedBy: () => undefined });
   const forwarded: Uint8Array[] = [];
   const options = { pendingOperationsMax: 1000, pendingBytesMax: 1_000_000 };
+  const appender = new Appender({ core, options }, () => ({ timeMs: 0, offsetMs: 0 }));
   const proposer = new Proposer({
     self: SELF,
     core,
-    appender: new Appender({ core, options }, () => ({ timeMs: 0, offsetMs: 0 })),
+    appender,
     network: {
       send: (_to, messages) => {
         for (const message of messages) {
@@ -152,5 +153,5 @@ export function createFixture() {
     await apply();
     await first;
   };
-  return { time, state, log, forwarded, proposer, session, apply, opened };
+  return { time, state, log, forwarded, appender, proposer, session, apply, opened };
 }

@@ -86,7 +86,7 @@ describe("the session of a node", () => {
 
   test("rejects an operation that a member cannot read, and names the member", async () => {
     const { time, state, log, session, apply, opened } = createFixture();
-    state.clusterVersion = 1;
+    state.clusterVersion = 6;
     await opened();
     const rejected = session.propose(GRANT, { deadline: 5_000 }).catch((e) => e);
     const written = session.propose(put("a"), { deadline: 5_000 });
@@ -98,7 +98,7 @@ describe("the session of a node", () => {
       retryable: true,
     });
     expect(await rejected).toMatchInlineSnapshot(
-      `[ClusterVersionError: this requires cluster version 2, but the cluster is at 1: upgrade or start n2]`,
+      `[ClusterVersionError: this requires cluster version 7, but the cluster is at 6: upgrade or start n2]`,
     );
     expect(log.map(({ bytes }) => keysOf(bytes))).toEqual([["a"]]);
     await apply();
@@ -107,18 +107,18 @@ describe("the session of a node", () => {
 
   test("does not send a batch again after a truncation has lowered the cluster version", async () => {
     const { time, state, forwarded, proposer, session, opened } = createFixture();
-    state.clusterVersion = 2;
+    state.clusterVersion = 7;
     await opened();
     state.leader = OTHER;
     session.propose(GRANT, { deadline: 50_000 }).catch(() => undefined);
     await time.runDeferred();
 
-    state.clusterVersion = 1;
+    state.clusterVersion = 6;
     proposer.sendAgain();
     await time.advance(3_000);
     expect(forwarded).toHaveLength(1);
 
-    state.clusterVersion = 2;
+    state.clusterVersion = 7;
     await time.advance(200);
     expect(forwarded).toHaveLength(2);
   });

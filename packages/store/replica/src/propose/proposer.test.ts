@@ -68,6 +68,19 @@ test("below cluster version 7, a nonce and a deletion that spares claims are rej
   expect(log).toEqual([]);
 });
 
+test("a leader appends no batch until it has raised the cluster version to 6", async () => {
+  const { proposer, appender, state, log, apply } = createFixture();
+  state.clusterVersion = 5;
+  const pending = proposer.submit(batchOf("alice"), CALL);
+  expect(log).toEqual([]);
+
+  state.clusterVersion = 6;
+  appender.resume();
+  await apply();
+
+  expect(await pending).toMatchObject([{ kind: "put" }]);
+});
+
 test("a follower gives a slow link time for a large batch before it sends a copy", async () => {
   const { proposer, state, time, forwarded } = createFixture();
   state.leader = OTHER;
