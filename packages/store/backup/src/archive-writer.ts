@@ -365,12 +365,12 @@ export class ArchiveWriter {
       recoveredAt > (before?.beganAt ?? recoveredAt) &&
       this.#replica.status().compactRevision > (before?.newest?.revision ?? 0);
     const follows = relation === "unknown" || isRecovered ? before?.id : undefined;
-    const sources = [...earlier, ...others].filter((one) => isSource(one, follows ?? restoredFrom));
-    // A former leader of this cluster may still write to the history that this one follows.
-    const sourceAgesNumber = follows === undefined ? sources[0]?.activity.agesNumber : undefined;
-    const time = this.#host.wallTime();
-    const origin = { clusterName, time, restoredFrom, sourceAgesNumber, restoreId, follows };
-    await announceSuccessor(store, id, sources);
+    const origin = { clusterName, time: this.#host.wallTime(), restoredFrom, restoreId, follows };
+    await announceSuccessor(
+      store,
+      id,
+      [...earlier, ...others].filter((each) => isSource(each, follows ?? restoredFrom)),
+    );
     await writeRecord(store, originName(id), origin);
     if (isRecovered) {
       logger.warn(

@@ -117,9 +117,8 @@ export function isSource({ id, cluster }: History, from: string | undefined): bo
  * A leader before version 0.7.0 objects to no rival, but it too writes records while it is idle.
  */
 function hasOutlived(source: History, history: History): boolean {
-  const { rivals, agesNumber } = source.activity;
-  if (rivals.includes(history.id)) return true;
-  if (agesNumber > (history.origin?.sourceAgesNumber ?? agesNumber)) return true;
+  const { rivals, ranAt } = source.activity;
+  if (rivals.includes(history.id) || ranAt > history.beganAt) return true;
   const latest = [source.newest, ...source.all("hashes", "drills")];
   return latest.some((each) => (each?.time ?? 0) > history.beganAt);
 }

@@ -1,14 +1,13 @@
 import type { Clock, LogIndex, Millis } from "@holdfast/base";
 import type { BackupHost } from "../backup-host.ts";
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
-import { unlessRemoved } from "../store/backup-store.ts";
+import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { type ArchiveObject, directoryOf, hex32 } from "./archive-objects.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
 import type { History } from "./history.ts";
 
 /** The maximum size of the record with the ages, in bytes. It holds 100,000 snapshots. */
 const AGES_BYTES_MAX = 4 * 1024 * 1024;
-const NAME = /\/ages\/(\d+)-/;
 
 /** At `time`, by the clock of the mark `number`, a leader had applied no entry after `last`. */
 export interface CaughtUp {
@@ -35,7 +34,7 @@ export class SnapshotAges {
   private constructor(host: BackupHost, history: string) {
     this.#host = host;
     this.#clock = host.clock;
-    this.#prefix = `${directoryOf(history)}ages/`;
+    this.#prefix = prefixOf(history);
   }
 
   /** @throws BackupTargetError */
@@ -87,14 +86,8 @@ export class SnapshotAges {
   }
 
   async #read(): Promise<void> {
-    const { store } = this.#host;
-    const name = (await store.list(this.#prefix)).toSorted().at(-1);
-    if (name === undefined) return;
-    this.#number = agesNumberOf([name]);
-    const record = await unlessRemoved(decodeRecord(name, store.read(name), AGES_BYTES_MAX)).catch(
-      (failure: unknown) =>
-        failure instanceof SnapshotFileCorruptError ? undefined : Promise.reject(failure),
-    );
+    const { name, record } = await readLatest(this.#host.store, this.#prefix);
+    this.#number = Number.parseInt(name.slice(this.#prefix.length), 10) || 0;
     for (const [key, age] of Object.entries(record?.["ages"] ?? {}))
       if (typeof age === "number") this.#born.set(key, this.#clock.now() - age);
     const { number, last, time }: Partial<CaughtUp> = record?.["caughtUp"] ?? {};
@@ -103,9 +96,25 @@ export class SnapshotAges {
   }
 }
 
-/** Returns the highest number of a record of ages among the names of one history, or 0. */
-export function agesNumberOf(names: readonly string[]): number {
-  return names.reduce((highest, name) => Math.max(highest, Number(NAME.exec(name)?.[1] ?? 0)), 0);
+/** Returns the {@link CaughtUp.time} that a history has recorded last, or 0. */
+export async function readLastRun(store: BackupStore, history: string): Promise<number> {
+  const { record } = await readLatest(store, prefixOf(history));
+  const { time }: Partial<CaughtUp> = record?.["caughtUp"] ?? {};
+  return typeof time === "number" ? time : 0;
+}
+
+async function readLatest(store: BackupStore, prefix: string) {
+  const name = (await store.list(prefix)).toSorted().at(-1);
+  if (name === undefined) return { name: prefix, record: undefined };
+  const record = await unlessRemoved(decodeRecord(name, store.read(name), AGES_BYTES_MAX)).catch(
+    (failure: unknown) =>
+      failure instanceof SnapshotFileCorruptError ? undefined : Promise.reject(failure),
+  );
+  return { name, record };
+}
+
+function prefixOf(history: string): string {
+  return `${directoryOf(history)}ages/`;
 }
 
 function keyOf({ last, time }: ArchiveObject): string {
