@@ -112,9 +112,10 @@ test.for([
     requireTool("etcdctl", context);
     await using files = await temporaryDirectory();
     const at = (name: string): string => join(files.path, name);
-    await using store = await cluster().connect();
+    await using source = await startCluster({ nodes: 1 });
+    await using store = await source.connect();
     await store.put("exported", "", { ttlSeconds: 6_000 });
-    await run(cluster(), "snapshot", "save", at("saved"));
+    await run(source, "snapshot", "save", at("saved"));
 
     await exportLater(aheadS, at("saved"), at("etcd.db"), ...flags);
 
@@ -128,17 +129,24 @@ test.for([
   },
 );
 
-test("an export does not guess whether a snapshot is old or the clock is wrong", async () => {
-  await using files = await temporaryDirectory();
-  const saved = join(files.path, "saved");
-  await run(cluster(), "put", "session", "ada", "--ttl=1h");
-  await run(cluster(), "snapshot", "save", saved);
+test.for([
+  { ttlSeconds: DAY_S, aheadS: 700, why: "and may be old" },
+  { ttlSeconds: 200, aheadS: 300, why: "which may have expired" },
+])(
+  "an export does not guess whether the clock is right, after $aheadS s",
+  async ({ ttlSeconds, aheadS, why }) => {
+    await using files = await temporaryDirectory();
+    await using source = await startCluster({ nodes: 1 });
+    const saved = join(files.path, "saved");
+    await run(source, "put", "session", "ada", `--ttl=${ttlSeconds}`);
+    await run(source, "snapshot", "save", saved);
 
-  const { code, stderr } = await exportLater(DAY_S, saved, join(files.path, "etcd.db"));
+    const { code, stderr } = await exportLater(aheadS, saved, join(files.path, "etcd.db"));
 
-  expect([code, stderr]).toEqual([1, expect.stringMatching(/144\d minutes old.*--trust-clock/s)]);
-  expect(await readdir(files.path)).toEqual(["saved"]);
-});
+    expect([code, stderr]).toEqual([1, expect.stringMatching(`${why}.*--trust-clock`)]);
+    expect(await readdir(files.path)).toEqual(["saved"]);
+  },
+);
 
 function exportLater(seconds: number, ...args: readonly string[]) {
   vi.setSystemTime(Date.now() + seconds * 1000);

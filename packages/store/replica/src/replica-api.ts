@@ -143,7 +143,7 @@ export interface ReplicaLeases {
    * read may see. It is in ms on the TTL clock, and 0 unless the expiry is behind.
    */
   overdueMs(): number;
-  /** How far the TTL clock is ahead of the wall clocks, by the last applied entry. */
+  /** How far the TTL clock is ahead of the wall clocks, in ms. */
   ttlOffsetMs(): number;
   /**
    * Grants, revocations and renewals count since this node started or last installed a snapshot.

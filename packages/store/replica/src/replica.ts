@@ -255,7 +255,7 @@ export class Replica implements ReplicaApi {
       this.#serving()?.leases.timeToLive.remainingMs(id, call) ?? this.#notServing(),
     putTime: () => this.#serving()?.leases.putDates.putTime(),
     overdueMs: () => this.#serving()?.leases.overdue.reportedMs ?? 0,
-    ttlOffsetMs: () => this.#serving()?.state.machine.deadlines.clock?.offsetMs ?? 0,
+    ttlOffsetMs: () => this.#serving()?.leases.ttlClock.offsetMs() ?? 0,
     counts: () => this.#serving()?.leases.counts() ?? NO_LEASES,
     topOwner: () => this.#serving()?.state.machine.leases.topOwner?.user,
   };

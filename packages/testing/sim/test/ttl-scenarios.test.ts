@@ -107,6 +107,18 @@ test.each([1, 3])(
   },
 );
 
+test.each([1, -1])(
+  "a node reports the offset for exports at once after a jump by %i h",
+  async (hours) => {
+    const cluster = await Scenario.start({ nodes: 1 });
+    await put(cluster, "token", DAY_S);
+
+    cluster.leader.wallClockOffsetMs += hours * HOUR_MS;
+
+    expect(cluster.leader.process?.replica?.leases.ttlOffsetMs()).toBeCloseTo(-hours * HOUR_MS, -3);
+  },
+);
+
 test("a single node logs a backward jump with the put that notices it", async () => {
   const cluster = await Scenario.start({ nodes: 1 });
   await put(cluster, "before", 600);

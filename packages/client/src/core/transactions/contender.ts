@@ -145,6 +145,8 @@ export class Contender implements Member {
     const what = key === undefined ? "its keys" : JSON.stringify(textOf(fromByteString(key)));
     const hint = this.last.outerReads.all.length > 0 ? OUTER_READS_HINT : "";
     const runs = this.#attempts === 1 ? "once" : `${this.#attempts} times`;
+    if (this.last.snapshot.expiry !== undefined)
+      return `the transaction could not commit ${when}: it ran ${runs}, and ${this.last.snapshot.expiry.message}; raise ${option}`;
     return `the transaction could not commit ${when}: it ran ${runs}, and other writes keep changing ${what}; use add with min or max for a counter or a stock, use append for a log, move slow work out of the function, or raise ${option}${hint}`;
   }
 }

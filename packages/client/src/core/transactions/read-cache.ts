@@ -26,7 +26,7 @@ export class ReadCache {
   revision: Revision = 0;
   /** The connection's `lastClusterChange` at that read. */
   clusterChange: RequestError | undefined;
-  /** The revision may have expired keys with a deadline up to this time; infinite if unknown. */
+  /** The revision may contain expired keys with deadlines up to this time; infinite if unknown. */
   overdueMs: number = Number.POSITIVE_INFINITY;
   bytes = 0;
   readonly #results = new Map<string, RangeResult>();
@@ -65,7 +65,8 @@ export class CachedSnapshot extends Snapshot {
   /** The size of the keys and values that were read. */
   bytes = 0;
   #waitedUntil: Millis = 0;
-  #expiry: RequestError | undefined;
+  /** Set if the revision contains an expired key that was read. */
+  expiry: RequestError | undefined;
   readonly #source: SnapshotSource;
   readonly #options: () => CallOptions;
 
@@ -77,7 +78,7 @@ export class CachedSnapshot extends Snapshot {
   }
 
   override get loss(): RequestError | undefined {
-    return super.loss ?? this.#expiry;
+    return super.loss ?? this.expiry;
   }
 
   /** Records a query that the next run will probably need, and returns its ID. */
@@ -120,9 +121,9 @@ export class CachedSnapshot extends Snapshot {
     const current = await this.#source.connection.read(latest, this.#options(), same);
     const leases = new Set(current.kvs.map(({ lease }) => lease));
     if (overdue.every(({ lease }) => leases.has(lease))) return;
-    const message = "the transaction has read an expired key, so its function will run again";
-    this.#expiry = new RequestError(rejected("CONFLICT", message));
-    throw this.#expiry;
+    const message = "a key in its snapshot had expired before the cluster could delete it";
+    this.expiry = new RequestError(rejected("CONFLICT", message));
+    throw this.expiry;
   }
 
   #counted(range: RangeResult): RangeResult {

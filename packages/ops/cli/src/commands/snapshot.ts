@@ -22,7 +22,7 @@ const UNFINISHED = ".part";
 /** A file that lacks a keyspace must not replace the last one that has it. */
 const INCOMPLETE = ".incomplete";
 
-/** An export lets keys with a TTL live at most this much longer, in ms. */
+/** Up to this age of a snapshot, an export may ignore the time since it was saved, in ms. */
 const EXPORT_AGE_MS_MAX: Millis = 600_000;
 
 const RESCUE =
@@ -146,22 +146,26 @@ export async function snapshotExport(
       "the snapshot is from a store that had users, but an export has none, so etcd would accept any client; add --allow-anonymous, and enable authentication in etcd before clients can reach it",
     );
   }
-  const elapsedMs = options.trustClock === true ? (ageMs: Millis) => ageMs : ignoreShortAge;
+  const remainingMs = options.trustClock === true ? byThisClock : asSaved;
   const summary = await onDisk(etcdFile, () =>
-    exportForEtcd(file, etcdFile, { ...listener, elapsedMs }),
+    exportForEtcd(file, etcdFile, { ...listener, remainingMs }),
   );
   bar.stop();
   await write(terminal.out, summaryText(terminal, { ...summary, file: etcdFile }, options.output));
   return EXIT.ok;
 }
 
-/**
- * No cluster can confirm this machine's clock, so it must not expire a key (decision 76). But an
- * old snapshot must not revive keys that expired long ago.
- */
-function ignoreShortAge(ageMs: Millis): Millis {
-  if (ageMs <= EXPORT_AGE_MS_MAX) return 0;
+function byThisClock(savedMs: Millis, ageMs: Millis): Millis {
+  return savedMs - ageMs;
+}
+
+/** No cluster can confirm this machine's clock, so it must not expire a key (decision 76). */
+function asSaved(savedMs: Millis, ageMs: Millis): Millis {
+  const wouldRevive = savedMs > 0 && savedMs < ageMs;
+  if (!wouldRevive && ageMs <= EXPORT_AGE_MS_MAX) return savedMs;
+  const now = Date.now();
+  const [savedAt, time] = [now - ageMs, now].map((ms) => new Date(ms).toISOString());
   throw new UsageError(
-    `the snapshot has keys with a TTL, and is ${Math.round(ageMs / 60_000)} minutes old by this machine's clock, which shows ${new Date().toISOString()}; if that time is right, add --trust-clock to subtract the age from their TTLs`,
+    `the snapshot has keys with a TTL, ${wouldRevive ? "which may have expired" : "and may be old"}: its last entry is from ${savedAt}, and this machine's clock shows ${time}; if that clock is right, add --trust-clock to subtract the difference from their TTLs`,
   );
 }

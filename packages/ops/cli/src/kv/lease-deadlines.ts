@@ -28,7 +28,7 @@ export class LeaseDeadlines implements Disposable {
     // Each batch asks again, because owners renew their leases.
     const ends = new SourceDeadlines({ remainingSeconds: (id) => this.#remainingSeconds(id) });
     const endOf = async (id: bigint): Promise<readonly [bigint, number]> => {
-      // The remaining time of a lease is in whole seconds, and the ID of a deadline is exact.
+      // The remaining time of a lease is in whole seconds. The ID of a deadline is more precise.
       if (isDeadlineId(id) && time.ttlOffsetMs !== undefined)
         return [id, deadlineOf(id) - time.ttlOffsetMs];
       await ends.learn(id);

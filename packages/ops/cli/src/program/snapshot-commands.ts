@@ -55,7 +55,10 @@ function addExport(snapshot: HoldfastCommand, { action }: Context): void {
     .command("export <file> <etcd-file>")
     .description("convert a snapshot file to etcd's format, without users and roles")
     .addOption(allowAnonymousOption())
-    .option("--trust-clock", "subtract the snapshot's age from the TTLs of keys")
+    .option(
+      "--trust-clock",
+      "shorten the TTLs of keys by the snapshot's age on this machine's clock",
+    )
     .examples([
       "holdfast snapshot export backup.db etcd.db",
       "then restore it with etcd's own tool: etcdutl snapshot restore etcd.db",

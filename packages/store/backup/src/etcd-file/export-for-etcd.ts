@@ -29,12 +29,12 @@ const TOMBSTONE = "t";
 
 export interface ExportOptions extends Omit<SnapshotListener, "rows"> {
   /**
-   * Returns the time to subtract from the TTLs of keys, in ms. It is called only if there are such
-   * keys.
+   * Returns the time that a key with a TTL has left, in ms.
    *
-   * @param ageMs the time since the snapshot's last entry, by this machine's clock
+   * @param savedMs what it had left at the snapshot's last entry
+   * @param ageMs the time since that entry, by this machine's clock
    */
-  elapsedMs(ageMs: Millis): Millis;
+  remainingMs(savedMs: Millis, ageMs: Millis): Millis;
 }
 
 /**
@@ -69,7 +69,7 @@ export async function exportForEtcd(
 async function writeDatabase(
   source: string,
   file: FileHandle,
-  { elapsedMs, ...listener }: ExportOptions,
+  { remainingMs, ...listener }: ExportOptions,
 ): Promise<SnapshotSummary> {
   const database = new BoltFile(file);
   const layout = rowLayout(FIRST_GROUP);
@@ -80,7 +80,7 @@ async function writeDatabase(
   const addDeadline = (id: bigint): void => {
     if (clock === undefined || !isDeadlineId(id) || ttls.has(id)) return;
     const ageMs = resumeTtlClock(clock, Date.now()).timeMs - clock.timeMs;
-    const seconds = Math.ceil((deadlineOf(id) - clock.timeMs - elapsedMs(ageMs)) / 1000);
+    const seconds = Math.ceil(remainingMs(deadlineOf(id) - clock.timeMs, ageMs) / 1000);
     ttls.set(id, Math.min(Math.max(1, seconds), LEASE_TTL_SECONDS_MAX));
   };
   const add = async (exported: ExportedRow | undefined): Promise<void> => {

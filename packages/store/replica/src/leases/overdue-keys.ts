@@ -24,7 +24,10 @@ export interface OverdueKeysDeps {
 
 /** A key is overdue this long after its deadline, in ms. The leader usually deletes it sooner. */
 const OVERDUE_MS: Millis = 500;
-/** Clients allow this much more, in ms, so that a retry does not meet newly overdue keys. */
+/**
+ * A node reports a time that is this much before the one up to which it deletes keys, in ms. So the
+ * retry of a transaction does not fail on the keys that have become overdue in between.
+ */
 const RETRY_MARGIN_MS: Millis = 400;
 
 /**

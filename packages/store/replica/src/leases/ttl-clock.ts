@@ -60,6 +60,16 @@ export class TtlClock {
     return this.#reading?.term === core.term ? this.#advance(this.#reading) : undefined;
   }
 
+  /** The offset on any member, even if no entry has recorded the last jump of the wall clocks. */
+  offsetMs(): number {
+    const { clock, state, clusterClock } = this.#deps;
+    const [last, wallMs] = [this.#appended, clusterClock.latest()];
+    const loggedMs = state.machine.deadlines.clock?.offsetMs ?? 0;
+    if (last === undefined || wallMs === undefined) return loggedMs;
+    const countedMs = Math.floor(last.timeMs + clock.now() - last.at - wallMs);
+    return Math.abs(countedMs - loggedMs) > UNCERTAINTY_MS_MAX ? countedMs : loggedMs;
+  }
+
   /** Makes the leader count the time that the wall clocks have gained, as a new leader does. */
   followWallClock(): void {
     const before = this.now();

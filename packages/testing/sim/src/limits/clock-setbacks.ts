@@ -50,7 +50,7 @@ export class ClockSetbacks {
     await this.#expect("setback/restart", "gone");
   }
 
-  /** The correction is no downtime. */
+  /** The correction must not count as downtime. */
   async #correct(offsetMs: Millis): Promise<void> {
     await this.#put("setback/lasting", 4 * DAY_MS);
     const loggedMs = leaderOf(this.#cluster.machines)?.process?.replica?.leases.ttlOffsetMs();
