@@ -1,9 +1,10 @@
+import { openBackupStore, readHistories } from "@holdfast/backup";
 import { startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 import { BackedUpNode, WITHIN_MS } from "./backed-up-node.ts";
-import { RELEASES, type Release, toolNameOf } from "./releases/releases.ts";
+import { commandOf, RELEASES, type Release, toolNameOf } from "./releases/releases.ts";
 
 const DAY_MS = 86_400_000;
 const PATIENT = { timeout: WITHIN_MS };
@@ -68,3 +69,25 @@ test.for(["this version", FORMER.version])(
     expect(restored).toEqual([undefined, "rehearsal"]);
   },
 );
+
+test("nor does a rehearsal that runs 0.6.0 too", { timeout: 180_000 }, async (context) => {
+  requireTool(toolNameOf(FORMER), context);
+  const production = await BackedUpNode.start(context, undefined, FORMER);
+  const { target } = production;
+  const backup = { target, snapshotEveryMs: DAY_MS, retentionMs: DAY_MS, drillEveryMs: DAY_MS };
+  await using rehearsal = await startCluster({ nodes: 1, backup, start: [] });
+  const program = commandOf(FORMER);
+  rehearsal.node("n1").command = program;
+  const restore = ["backup", "restore-cluster", target, "--config", rehearsal.configPath];
+  expect(await holdfast(restore, { program })).toMatchObject({ code: 0 });
+
+  await rehearsal.start();
+  await rehearsal.node("n1").untilLogged("snapshot saved to the backup");
+
+  const hasSourceRunSince = async () => {
+    const [source, copy] = await readHistories(openBackupStore(target));
+    return source && copy && source.activity.ranAt > copy.beganAt;
+  };
+  await expect.poll(hasSourceRunSince, { timeout: 120_000 }).toBe(true);
+  expect((await production.restore()).stderr).toContain("CLUSTER_NOT_CHOSEN");
+});
