@@ -1,6 +1,5 @@
 import {
   type ClusterId,
-  codeOf,
   HoldfastError,
   type Millis,
   messageOf,
@@ -217,9 +216,6 @@ export function notLost(node: string, sign: string): RecoveryError {
 }
 
 function unanswered(node: string, failure: unknown): RecoveryError {
-  const message =
-    codeOf(failure) === "NOT_SERVED"
-      ? `${node} is running a version that does not support this command: upgrade it first`
-      : `${node} is not responding (${messageOf(failure)}): start it with its data, or add it to --lost`;
+  const message = `${node} is not responding (${messageOf(failure)}): start it with its data, or add it to --lost`;
   return new RecoveryError("SURVIVOR_UNREACHABLE", message);
 }
