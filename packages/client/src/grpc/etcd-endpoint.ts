@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { Metadata, type ServiceError } from "@grpc/grpc-js";
-import { type EtcdProtocol, endLater } from "@holdfast/protocol";
+import type { EtcdProtocol } from "@holdfast/protocol";
 import { type Outcome, type Priority, problemOfStatusError } from "@holdfast/protocol/runtime";
 import { onAbort } from "../core/base/abort-signals.ts";
 import type { ErrorCode } from "../core/base/error-codes.ts";
@@ -238,7 +238,7 @@ export class EtcdEndpoint {
     const metadata = new Metadata();
     if (!serializable) metadata.set("hasleader", "true");
     const call = this.#maintenance.client.Snapshot({}, metadata);
-    const cancel = (): void => endLater(() => call.cancel());
+    const cancel = (): void => call.cancel();
     const stopListening = onAbort(signal, cancel);
     try {
       for await (const message of call as AsyncIterable<WireSnapshot>) {

@@ -1,5 +1,5 @@
 import type { ServiceError } from "@grpc/grpc-js";
-import { endLater, type SessionClient } from "@holdfast/protocol";
+import type { SessionClient } from "@holdfast/protocol";
 import type {
   SessionFrame,
   SessionStream,
@@ -68,10 +68,8 @@ class GrpcSessionStream implements SessionStream {
   close(): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    endLater(() => {
-      this.#call.cancel();
-      this.#client.close();
-    });
+    this.#call.cancel();
+    this.#client.close();
   }
 
   #end(reason: string, cause?: unknown): void {

@@ -5,7 +5,7 @@ import {
   Metadata,
   type ServiceError,
 } from "@grpc/grpc-js";
-import { type EtcdProtocol, endLater, isNodeFull, withoutAdvice } from "@holdfast/protocol";
+import { type EtcdProtocol, isNodeFull, withoutAdvice } from "@holdfast/protocol";
 import type { KeyValue } from "@holdfast/protocol/commands";
 import { type Cancel, SystemClock } from "@holdfast/protocol/runtime";
 import type {
@@ -63,9 +63,7 @@ export class GrpcWatchTransport implements WatchTransport {
   close(): void {
     const clients = [...this.#clients.values()];
     this.#clients.clear();
-    endLater(() => {
-      for (const client of clients) client.close();
-    });
+    for (const client of clients) client.close();
   }
 
   /**
@@ -75,7 +73,7 @@ export class GrpcWatchTransport implements WatchTransport {
   #discard(address: string, client: WatchClient): void {
     if (this.#clients.get(address) !== client) return;
     this.#clients.delete(address);
-    endLater(() => client.close());
+    client.close();
   }
 
   #client(address: string): WatchClient {
@@ -160,7 +158,7 @@ class GrpcWatchStream implements WatchStream {
     if (this.#isOver) return;
     this.#isOver = true;
     this.#cancelCheck?.();
-    endLater(() => this.#call.cancel());
+    this.#call.cancel();
   }
 
   #write(request: object): void {

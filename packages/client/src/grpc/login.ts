@@ -8,7 +8,6 @@ import {
   type ServiceError,
   status,
 } from "@grpc/grpc-js";
-import { endLater } from "@holdfast/protocol";
 import { messageOf, passwordIn } from "@holdfast/protocol/runtime";
 import type { ErrorCode } from "../core/base/error-codes.ts";
 import { isEtcdError, plainMessage } from "../core/base/etcd-texts.ts";
@@ -218,7 +217,7 @@ export class Login {
           resolve({ text, expiresAt, renewAt: since + (1 - RENEWED_PART) * (expiresAt - since) });
         }
       });
-    }).finally(() => endLater(() => client.close()));
+    }).finally(() => client.close());
   }
 }
 

@@ -1,12 +1,7 @@
 import type { Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ServiceError } from "@grpc/grpc-js";
-import {
-  endLater,
-  type KeyspacesClient,
-  type WireRestoreReply,
-  type WireRestoreStart,
-} from "@holdfast/protocol";
+import type { KeyspacesClient, WireRestoreReply, WireRestoreStart } from "@holdfast/protocol";
 import { adminErrorOf } from "./admin-endpoint.ts";
 
 /** The result of a restore. */
@@ -48,5 +43,5 @@ export function sendSnapshot(
       pipeline(messages, call as Writable).catch(reject);
     });
     call.write({ start });
-  }).finally(() => endLater(() => call.cancel()));
+  }).finally(() => call.cancel());
 }

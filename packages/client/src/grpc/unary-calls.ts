@@ -5,7 +5,6 @@ import {
   type requestCallback,
   type ServiceError,
 } from "@grpc/grpc-js";
-import { endLater } from "@holdfast/protocol";
 import { onAbort } from "../core/base/abort-signals.ts";
 
 // The last overload of a generated method takes only a request and a callback.
@@ -52,12 +51,12 @@ export class UnaryCalls<Service extends Client> {
       const options = { deadline: Date.now() + timeoutMs };
       const call = method.call(this.client, request, metadata, options, settle);
       // Last, because a closed client throws. gRPC never settles a call synchronously.
-      const stopListening = onAbort(signal, () => endLater(() => call.cancel()));
+      const stopListening = onAbort(signal, () => call.cancel());
     });
   }
 
   close(): void {
-    endLater(() => this.client.close());
+    this.client.close();
   }
 
   [Symbol.dispose](): void {

@@ -1,4 +1,3 @@
-export { endLater } from "./end-later.ts";
 export { withCommonKvMessages } from "./etcd/common-kv-messages.ts";
 export {
   decodeStoredLease,

@@ -11,7 +11,6 @@ import {
   type SharedLimits,
   SOCKET_OPTIONS,
 } from "@holdfast/grpc-http2";
-import { endLater } from "@holdfast/protocol";
 import { completesWithin } from "../completes-within.ts";
 import type { HttpServers } from "../http/http-server.ts";
 import type { RpcMetrics } from "../requests/rpc-metrics.ts";
@@ -186,12 +185,10 @@ export class ClientPort {
     sockets.closeIdleConnections();
     await completesWithin(calls.idle(), graceMs);
     await completesWithin(this.#allClosed(), Math.min(graceMs, FLUSH_MS));
-    endLater(() => {
-      http.close();
-      sockets.close();
-      for (const socket of this.#sockets) socket.destroy();
-      this.#sockets.clear();
-    });
+    http.close();
+    sockets.close();
+    for (const socket of this.#sockets) socket.destroy();
+    this.#sockets.clear();
     await closed;
   }
 
