@@ -4,9 +4,9 @@
 # Only the garbage collector frees the batch, and V8 does not know its size. So a program that allocates few JavaScript objects
 # keeps many written batches in memory. The array form of `batch` frees its memory when it has been written.
 #
-# Seen on Node 20.20, after 100 batches of 4 MiB:
-#   array: resident memory grew by 61 MiB
-#   chained: resident memory grew by 403 MiB
+# Seen on Node 26.15, after 100 batches of 4 MiB:
+#   array: resident memory grew by 66 MiB
+#   chained: resident memory grew by 380 MiB
 source "$(dirname "$0")/setup.bash"
 install_packages classic-level
 cat >check.mjs <<'JS'

@@ -6,7 +6,7 @@
 # has neither problem.
 #
 # Seen, for a child that handles SIGUSR1, exits with 0 on SIGUSR2, and otherwise exits with 7:
-#   Node 20.20: kill returned true,true; code 0, signal null
+#   Node 26.15: kill returned true,true; code 0, signal null
 #   Deno 2.8.3: kill returned true,false; code null, signal SIGUSR1
 #
 # Needs Linux on x64.

@@ -6,7 +6,7 @@
 # handler runs all the same, so the client sees DEADLINE_EXCEEDED for a write that takes effect. etcd's Go client
 # sends such deadlines for `etcdctl --command-timeout=720h`, and repeats the call.
 #
-# Seen on Node 20.20:
+# Seen on Node 26.15:
 #   24 days: the server keeps 24.00 days, the client gets its answer
 #   30 days: the server keeps -19.71 days, the client gets DEADLINE_EXCEEDED, the handler ran
 #   50 days: the server keeps 0.29 days, the client gets its answer

@@ -5,7 +5,7 @@
 # ArrayBuffer. Until then, V8 compiles all code on the assumption that no buffer is detached. A reader of LevelDB tables meets
 # such a block late and under load, because data blocks have 4 KiB. Later growth has no such effect.
 #
-# Seen on Node 20.20 on Linux, for a function that never sees the decompressor's buffers:
+# Seen on Node 26.15 on Linux, for a function that never sees the decompressor's buffers:
 #   after a block of 4096 bytes: optimized
 #   after a block of 100000 bytes: discarded
 #   after a block of 1000000 bytes: optimized

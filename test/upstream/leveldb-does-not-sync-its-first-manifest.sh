@@ -4,7 +4,7 @@
 # A power cut during the first open can therefore leave CURRENT pointing at an empty MANIFEST-000001. LevelDB does not
 # recreate such a database, although it never held data.
 #
-# Seen on Node 20.20 on Linux (each .dbtmp file is renamed to CURRENT):
+# Seen on Node 26.15 on Linux (each .dbtmp file is renamed to CURRENT):
 #   synced: 000001.dbtmp MANIFEST-000002 000002.dbtmp
 #
 # Needs strace.

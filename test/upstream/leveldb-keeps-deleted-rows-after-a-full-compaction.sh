@@ -6,7 +6,7 @@
 # them, and further compactions of the whole range still leave them on disk. Two deletions of keys that do not exist, one
 # below and one above all others, make the next compaction free the space.
 #
-# Seen on Node 20.20:
+# Seen on Node 26.15:
 #   8 MiB deleted, snapshot open, compacted twice: 8.0 MiB on disk
 #   snapshot closed, compacted three times: 8.0 MiB on disk
 #   two keys that do not exist deleted, compacted: 0.0 MiB on disk

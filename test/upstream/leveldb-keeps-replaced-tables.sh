@@ -4,7 +4,7 @@
 # An iterator that is open when a compaction ends keeps the old tables. Closing it does not delete them: LevelDB looks for
 # unused files only after its next compaction or flush, and when it opens. So an idle database keeps files that it never reads.
 #
-# Seen on Node 20.20:
+# Seen on Node 26.15:
 #   after the iterator is closed: 2 tables on disk, 1 in use
 #   after the next compaction: 1 tables on disk, 1 in use
 source "$(dirname "$0")/setup.bash"

@@ -4,7 +4,7 @@
 # LevelDB rejects the second attempt, as documented, and closes the descriptor of the file LOCK that it has just opened. POSIX
 # then releases all locks of the process on that file. From then on, another process can open the database beside the first.
 #
-# Seen on Node 20.20 on Linux:
+# Seen on Node 26.15 on Linux:
 #   another process: LEVEL_LOCKED
 #   this process again: LEVEL_LOCKED
 #   another process: opened

@@ -7,7 +7,7 @@
 #
 # A limit on the size of files stands in for the full disk (both are errors of write(2)); it is lifted before the later writes.
 #
-# Seen on Node 20.20, Linux x64:
+# Seen on Node 26.15, Linux x64:
 #   rejected by the full disk: LEVEL_IO_ERROR
 #   acknowledged afterwards: 100 of 100, readable while open: 100
 #   after closing and opening again: 0 of 100

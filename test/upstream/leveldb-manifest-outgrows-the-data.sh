@@ -4,7 +4,7 @@
 # It gets the whole first and last key of each new table, uncompressed. No compaction shortens it, and
 # `approximateSize` does not count it. Only the next opening replaces it. So with long keys, it becomes the largest file.
 #
-# Seen on Node 20.20, with ten keys of 2 KiB that are rewritten and compacted 50 times:
+# Seen on Node 26.15, with ten keys of 2 KiB that are rewritten and compacted 50 times:
 #   tables 24 KiB, manifest 499 KiB; after an opening 6 KiB
 source "$(dirname "$0")/setup.bash"
 install_packages classic-level

@@ -5,7 +5,7 @@
 # has rejected the key without a read. After about 100 such calls LevelDB compacts the table with all tables of the next
 # level that it overlaps. A small table with scattered keys overlaps all of them. No option turns this off.
 #
-# Seen on Node 20.20:
+# Seen on Node 26.15:
 #   100 rows written, no reads: 0 of 41 MiB rewritten
 #   then 20,000 random reads: 41 of 41 MiB rewritten
 source "$(dirname "$0")/setup.bash"

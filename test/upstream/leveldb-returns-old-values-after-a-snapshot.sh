@@ -6,7 +6,7 @@
 # while a new iterator returns the right value. No call fails. LevelDB fixed this after 1.20 (google/leveldb#320), but the
 # latest classic-level, and so `level` 10.0.0, still contains 1.20.
 #
-# Seen on Node 20.20:
+# Seen on Node 26.15:
 #   without an open iterator: get is wrong for 0 of 120 keys, an iterator for 0
 #   with an open iterator: get is wrong for 1 of 120 keys, an iterator for 0
 source "$(dirname "$0")/setup.bash"

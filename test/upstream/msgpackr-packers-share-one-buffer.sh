@@ -6,7 +6,7 @@
 # only Buffer has. So after one instance was given a plain Uint8Array, an unrelated one packs numbers and short texts as
 # before, and throws for a longer text.
 #
-# Seen on Node 20.20:
+# Seen on Node 26.15:
 #   another instance, 63 characters: packed
 #   another instance, 64 characters: TypeError: target.utf8Write is not a function
 source "$(dirname "$0")/setup.bash"

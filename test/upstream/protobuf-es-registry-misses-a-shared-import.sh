@@ -4,7 +4,7 @@
 # a.proto imports b.proto and c.proto, and c.proto imports b.proto too. The resolver returns every file, so one would
 # expect a registry. The function reports b.proto as missing, unless a.proto names c.proto first.
 #
-# Seen with Node.js 20.20:
+# Seen with Node.js 26.15:
 #   c.proto,b.proto: resolved
 #   b.proto,c.proto: Cannot find b.proto, imported by c.proto
 source "$(dirname "$0")/setup.bash"

@@ -4,8 +4,8 @@
 # If `reopen` fails, the next successful one closes the old descriptor once more. By then the number may belong to another file of
 # the process, such as a database.
 #
-# Seen with Node.js 20.20:
-#   closed after a failed and a successful reopen: 18 18
+# Seen with Node.js 26.15:
+#   closed after a failed and a successful reopen: 22 22
 source "$(dirname "$0")/setup.bash"
 install_packages sonic-boom
 cat >reopen.mjs <<'JS'

@@ -115,8 +115,7 @@ export async function createRevocationList(
       revocationDate: new Date(),
     })),
   });
-  // The library's own text begins with a label that OpenSSL does not read.
-  return `${PemConverter.encode(list.rawData, "X509 CRL")}\n`;
+  return `${list.toString("pem")}\n`;
 }
 
 function generateKeys(): Promise<webcrypto.CryptoKeyPair> {
