@@ -47,6 +47,7 @@ catalog:
   "@opentelemetry/sdk-trace": 3.2.0
   "@peculiar/x509": 3.2.0
   "@preact/signals": 2.12.0
+  "@prometheus-io/client": 0.16.1
   "@types/cli-progress": 3.11.6
   "@types/ws": 8.18.2
   bcryptjs: 3.0.3
@@ -54,17 +55,15 @@ catalog:
   cli-table3: 0.6.5
   commander: 15.1.0
   cross-spawn: 8.0.0
-  fastify: 5.12.10
+  fastify: 5.12.13
   grpc-health-check: 2.1.0
   hysnappy: 1.1.2
   jose: 6.3.3
   level: 10.0.0
   leven: 4.1.0
   msgpackr: 2.1.6
-  picocolors: 1.1.1
   pino: 10.4.0
   preact: 11.3.1
-  prom-client: 15.1.3
   protobufjs: 7.6.6 # the major version that @grpc/proto-loader uses
   reflect-metadata: 0.2.2
   rolldown: 1.6.0
@@ -72,7 +71,7 @@ catalog:
   vitest: 5.1.2
   ws: 8.23.4
   yaml: 2.9.1
-  zod: 4.7.3
+  zod: 4.7.4
 # All ship prebuilt binaries or need none; running their install scripts would only invite a compiler.
 allowBuilds:
   {

@@ -24,16 +24,12 @@ const FILES_OF_PACKAGES = {
 /** This package finds the binary for the platform beside its own installed directory. */
 const INSTALLED_PACKAGES = ["msgpackr-extract"];
 
-/** These packages find the binary for the platform among their own dependencies. */
-const NATIVE_PACKAGES = ["@node-rs/crc32", "koffi"];
 /** A `require` that the bundler of an application does not follow: it cannot bundle a binary. */
 const HIDDEN_REQUIRE = 'require("node:module").createRequire(__filename)';
 
+/** koffi finds the binary for the platform among its own dependencies, so it stays external. */
 function withHiddenBinaries(code) {
-  return NATIVE_PACKAGES.reduce(
-    (text, name) => text.replaceAll(`require("${name}")`, `${HIDDEN_REQUIRE}("${name}")`),
-    code,
-  );
+  return code.replaceAll('require("koffi")', `${HIDDEN_REQUIRE}("koffi")`);
 }
 
 /** The source of each copy, by its path. */
@@ -146,7 +142,7 @@ const bundle = await rolldown({
     "../store/embedded/src/member-thread.ts",
   ].map(at),
   platform: "node",
-  external: NATIVE_PACKAGES,
+  external: ["koffi"],
   // packages/shared/base/src/build.ts reads it.
   transform: { target: TARGET, define: { HOLDFAST_BUILD: JSON.stringify(build) } },
   plugins: [filesOfPackages, applicationsTraces],

@@ -79,7 +79,7 @@ async function writeClient(directory) {
 async function writeController(directory) {
   const input = join(root, "packages/ops/kubernetes-controller/src/main.ts");
   // All of these are optional.
-  const external = ["@node-rs/crc32", "koffi", "msgpackr-extract"];
+  const external = ["koffi", "msgpackr-extract"];
   const build = await rolldown({ cwd: root, input, platform: "node", external });
   const banner = "#!/usr/bin/env node";
   const { output } = await build.write({ dir: directory, format: "cjs", banner });

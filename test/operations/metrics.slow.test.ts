@@ -158,7 +158,7 @@ function documented(markdown: string): readonly string[] {
     .sort();
 }
 
-/** Returns `name type labels` for each series of a node, except those of prom-client. */
+/** Returns `name type labels` for each series of a node, except those of Prometheus's client. */
 function exposed(text: string): readonly string[] {
   return [...text.matchAll(/^# TYPE (\w+) (\w+)\n(.*)/gm)]
     .filter(([, name = ""]) => !/^(process|nodejs)_/.test(name))

@@ -18,7 +18,6 @@ export {
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { DirectoryStorage } from "./directory/directory-storage.ts";
 export { fenceDirectory } from "./directory/format-files.ts";
-export { loadNativeCrc32c } from "./directory/native-crc32c.ts";
 export { replaceCorruptStore } from "./directory/replace-corrupt-store.ts";
 export { StoreDisk } from "./directory/store-disk.ts";
 export { type NodePlace, newStoreId, type Rebuild } from "./directory/store-identity.ts";

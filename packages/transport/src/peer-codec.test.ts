@@ -1,4 +1,4 @@
-import { type MemberId, toHex } from "@holdfast/base";
+import type { MemberId } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -33,7 +33,7 @@ const requests = PEER_MESSAGES.filter((message) => "body" in message);
 test("the encoding of format 1 never changes", () => {
   const bytes = encodePeerFrame({ groupId: 1, messages: golden });
 
-  expect(toHex(bytes)).toBe(
+  expect(bytes.toHex()).toBe(
     [
       "01", // format
       "92", // [group, messages]
@@ -52,7 +52,7 @@ test("the encoding of format 1 never changes", () => {
 test("the encoding of requests, responses and notifications never changes", () => {
   const bytes = encodePeerFrame({ groupId: 1, messages: requests });
 
-  expect(toHex(bytes)).toBe(
+  expect(bytes.toHex()).toBe(
     [
       "01920194",
       "9604cd03e8a3622d31a16ecd1388", // request: from, id, name, timeout in ms
@@ -67,7 +67,7 @@ test("the encoding of requests, responses and notifications never changes", () =
 test("the encoding of disk space messages never changes", () => {
   const bytes = encodePeerFrame({ groupId: 1, messages: diskSpaces });
 
-  expect(toHex(bytes)).toBe(
+  expect(bytes.toHex()).toBe(
     [
       "01920193",
       // rejected: no space

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { fromHex, toHex } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { decodeMembership, encodeMembership } from "../src/codec/membership-codec.ts";
 import { packPeerData, unpackPeerData } from "../src/codec/peer-data.ts";
@@ -15,8 +14,8 @@ const golden = readFileSync(new URL("./golden/peer-format-1.txt", import.meta.ur
 
 test("encodes messages and memberships as in format 1", () => {
   const written = [
-    ...MESSAGES.map((message) => [message.kind, toHex(packPeerData(encodeMessage(message)))]),
-    ["membership", toHex(encodeMembership(MEMBERSHIP))],
+    ...MESSAGES.map((message) => [message.kind, packPeerData(encodeMessage(message)).toHex()]),
+    ["membership", encodeMembership(MEMBERSHIP).toHex()],
   ];
 
   expect(written).toEqual(golden);
@@ -25,16 +24,16 @@ test("encodes messages and memberships as in format 1", () => {
 test("decodes format 1", () => {
   const read = golden
     .filter(([name]) => name !== "membership")
-    .map(([, hex]) => decodeMessage(unpackPeerData(fromHex(hex) as Uint8Array)));
+    .map(([, hex]) => decodeMessage(unpackPeerData(Uint8Array.fromHex(hex))));
   const membership = golden.find(([name]) => name === "membership")?.[1] ?? "";
 
   expect(plain(read)).toEqual(plain(MESSAGES));
-  expect(decodeMembership(fromHex(membership) as Uint8Array)).toEqual(MEMBERSHIP);
+  expect(decodeMembership(Uint8Array.fromHex(membership))).toEqual(MEMBERSHIP);
 });
 
 /** Decoded bytes are Buffers, which equal plain arrays except for their class. */
 function plain(value: unknown): unknown {
-  if (value instanceof Uint8Array) return toHex(value);
+  if (value instanceof Uint8Array) return value.toHex();
   if (Array.isArray(value)) return value.map(plain);
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, plain(field)]));

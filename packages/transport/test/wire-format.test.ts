@@ -1,4 +1,4 @@
-import { type BootId, type ClusterId, type MemberId, type StoreId, toHex } from "@holdfast/base";
+import type { BootId, ClusterId, MemberId, StoreId } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { encodeMembership } from "../src/codec/membership-codec.ts";
 import { encodeIdentity } from "../src/grpc/identity-codec.ts";
@@ -73,8 +73,6 @@ test("the peer RPC wire format never changes", async () => {
     ),
   };
 
-  const lines = Object.entries(samples).map(
-    ([name, bytes]) => `${name} ${bytes && toHex(bytes)}\n`,
-  );
+  const lines = Object.entries(samples).map(([name, bytes]) => `${name} ${bytes?.toHex()}\n`);
   await expect(lines.join("")).toMatchFileSnapshot("golden/peer-calls-1.txt");
 });

@@ -1,7 +1,7 @@
 // node persisted-requests.mjs DIRECTORY...
 // Prints the requests in the write-ahead log of a stopped cluster, as JSON for the model of etcd's
 // robustness suite.
-import { FIRST_GROUP, silentLogger, toHex } from "@holdfast/base";
+import { FIRST_GROUP, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { batchOfEntry, decodeBatch } from "@holdfast/protocol/commands";
 import { StoreDisk } from "@holdfast/storage";
@@ -31,7 +31,7 @@ function* operationsIn(entries) {
   const acknowledged = new Map();
   for (const { payload } of entries.filter(({ kind }) => kind === "commands")) {
     const { session, firstSequence, ackedBelow, operations } = decodeBatch(batchOfEntry(payload));
-    const id = toHex(session);
+    const id = session.toHex();
     if (!acknowledged.has(id) && operations[0].kind !== "session-open") continue;
     acknowledged.set(id, Math.max(ackedBelow, acknowledged.get(id) ?? 0));
     for (const [at, operation] of operations.entries()) {

@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
 import { createInterface } from "node:readline";
 import { type Readable, Writable } from "node:stream";
+import { styleText } from "node:util";
 import { decodeText, escapeControls, passwordIn } from "@holdfast/base/node";
-import picocolors from "picocolors";
 import { UsageError } from "./usage-error.ts";
 
 type Colours = Readonly<
@@ -51,9 +51,11 @@ const SEQUENCE = "\u001b[";
 
 /** Returns colors that only {@link write} can print. */
 export function markedColours(isEnabled: boolean): Colours {
-  const colours = picocolors.createColors(isEnabled);
-  const marked = (name: keyof Colours) => (text: string) =>
-    colours[name]("%").replaceAll(SEQUENCE, OWN_SEQUENCE).split("%").join(text);
+  const marked = (name: keyof Colours) => (text: string) => {
+    if (!isEnabled) return text;
+    const styled = styleText(name, "%", { validateStream: false });
+    return styled.replaceAll(SEQUENCE, OWN_SEQUENCE).split("%").join(text);
+  };
   return {
     bold: marked("bold"),
     dim: marked("dim"),

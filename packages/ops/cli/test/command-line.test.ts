@@ -3,11 +3,10 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
-import picocolors from "picocolors";
 import { expect, onTestFinished, test } from "vitest";
 import { makeProgram } from "../src/program.ts";
 import { run } from "../src/run.ts";
-import { processTerminal } from "../src/terminal.ts";
+import { markedColours, processTerminal } from "../src/terminal.ts";
 import { listen } from "./ports.ts";
 
 interface Printed {
@@ -34,7 +33,7 @@ async function holdfast(
     input: Readable.from([Buffer.from(input)]),
     env,
     isInteractive,
-    colours: picocolors.createColors(false),
+    colours: markedColours(false),
   });
   return { exitCode, out: textOf(out), err: textOf(err).replace(/\S*\/(?=docs\/)/g, "") };
 }

@@ -7,7 +7,5 @@ export type { LoadSample, NodeReport, ReportedMember } from "./node-report.ts";
  */
 export function consoleFile(name: string): Uint8Array | undefined {
   const base64 = Object.hasOwn(FILES, name) ? FILES[name] : undefined;
-  return base64 === undefined
-    ? undefined
-    : Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  return base64 === undefined ? undefined : Uint8Array.fromBase64(base64);
 }

@@ -58,24 +58,8 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
 export function toText(bytes: ByteString): string {
   try {
     // The core has no `TextDecoder`.
-    return decodeURIComponent(toHex(fromByteString(bytes)).replace(/../g, "%$&"));
+    return decodeURIComponent(fromByteString(bytes).toHex().replace(/../g, "%$&"));
   } catch {
     return bytes;
   }
-}
-
-export function toHex(bytes: Uint8Array): string {
-  let text = "";
-  for (const byte of bytes) text += byte.toString(16).padStart(2, "0");
-  return text;
-}
-
-/** Decodes hexadecimal digits; `undefined` for any other text. */
-export function fromHex(text: string): Uint8Array | undefined {
-  if (text.length % 2 !== 0 || !/^[0-9a-f]*$/i.test(text)) return undefined;
-  const bytes = new Uint8Array(text.length / 2);
-  for (let at = 0; at < bytes.length; at++) {
-    bytes[at] = Number.parseInt(text.slice(at * 2, at * 2 + 2), 16);
-  }
-  return bytes;
 }

@@ -6,11 +6,11 @@ const VIEWED_BYTES_MIN = 128;
 const NATIVE_BYTES_MIN = 64;
 const tables = makeTables();
 
-type Crc32c = (bytes: Uint8Array, previous: number) => number;
+export type Crc32c = (bytes: Uint8Array, previous: number) => number;
 let native: Crc32c | undefined;
 
 /** Lets {@link crc32c} pass long inputs to a faster implementation of the same function. */
-export function accelerateCrc32c(faster: Crc32c): void {
+export function accelerateCrc32c(faster: Crc32c | undefined): void {
   native = faster;
 }
 

@@ -10,16 +10,14 @@ export {
   emptyBytes,
   equalBytes,
   fromByteString,
-  fromHex,
   sliceByteString,
   toByteString,
-  toHex,
   toText,
 } from "./bytes.ts";
 export { claimId, isClaimId, isClaimKey, isSdkClaim } from "./claim-ids.ts";
 export { type Cancel, type Clock, continuousOf, type EventLoop } from "./clock.ts";
 export { ContinuousClock } from "./continuous-clock.ts";
-export { accelerateCrc32c, crc32c } from "./crc32c.ts";
+export { crc32c } from "./crc32c.ts";
 export { DivergingRandom } from "./diverging-random.ts";
 export {
   addressList,

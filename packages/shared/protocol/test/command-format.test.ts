@@ -1,4 +1,3 @@
-import { fromHex, toHex } from "@holdfast/base";
 import {
   decodeBatch,
   decodeQueries,
@@ -44,11 +43,11 @@ describe.each(FORMATS)("$file", ({ file, samples, encode, decode }) => {
   });
 
   test.each(Object.entries(samples))("the encoding of %s never changes", (name, value) => {
-    expect(toHex(encode(value))).toBe(golden.get(name));
+    expect(encode(value).toHex()).toBe(golden.get(name));
   });
 
   test.each(Object.entries(samples))("%s can be decoded from its old bytes", (name, value) => {
-    const bytes = fromHex(golden.get(name) ?? "");
+    const bytes = Uint8Array.fromHex(golden.get(name) ?? "");
 
     expect(plain(decode(bytes ?? new Uint8Array(0)))).toEqual(plain(value));
   });

@@ -7,6 +7,7 @@ import {
   type Random,
   silentLogger,
 } from "@holdfast/base";
+import { useNativeCrc32c } from "@holdfast/base/node";
 import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { Volume } from "../files/volume.ts";
@@ -15,7 +16,6 @@ import { LEVEL_SIZES, OPEN_FILES_MAX } from "../level/level-engine.ts";
 import type { NodeStorage } from "../node-storage.ts";
 import { DataDirectory, makeDirectory } from "./data-directory.ts";
 import { claimDirectory } from "./directory-claim.ts";
-import { loadNativeCrc32c } from "./native-crc32c.ts";
 import { replaceCorruptStore, type StoreCorruption } from "./replace-corrupt-store.ts";
 import {
   type InjectedDiskFaults,
@@ -69,7 +69,7 @@ export class DirectoryStorage implements NodeStorage {
    */
   static async open(deps: DirectoryStorageDeps): Promise<DirectoryStorage> {
     const { place, faults, logger } = deps;
-    await loadNativeCrc32c();
+    useNativeCrc32c();
     await makeDirectory(place.path);
     const release = await claimDirectory(place.path);
     let directory: DataDirectory | CorruptStoreError | undefined;

@@ -6,7 +6,6 @@ import {
   randomBytes,
   type StoreId,
   toByteString,
-  toHex,
 } from "@holdfast/base";
 import type { Engine } from "../engine.ts";
 
@@ -69,7 +68,7 @@ const KEY = "identity";
 const IDENTITY_VERSION = 1;
 
 export function newStoreId(random: Random): StoreId {
-  return toHex(randomBytes(random, 16)) as StoreId;
+  return randomBytes(random, 16).toHex() as StoreId;
 }
 
 /**

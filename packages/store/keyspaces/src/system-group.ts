@@ -1,11 +1,4 @@
-import {
-  assert,
-  type BootId,
-  type ClusterId,
-  type MemberId,
-  randomBytes,
-  toHex,
-} from "@holdfast/base";
+import { assert, type BootId, type ClusterId, type MemberId, randomBytes } from "@holdfast/base";
 import { isReserved, type Membership } from "@holdfast/raft";
 import { otherAddressesOf, type Replica, ReplicaStoppedError } from "@holdfast/replica";
 import type {
@@ -55,7 +48,7 @@ export class SystemGroup {
 
   constructor(host: KeyspaceHost) {
     this.#host = host;
-    this.bootId = toHex(randomBytes(host.random, 16)) as BootId;
+    this.bootId = randomBytes(host.random, 16).toHex() as BootId;
     this.generation = new KnownGeneration(host);
     this.generation.onChange(() => {
       this.#network?.disconnectAll();

@@ -1,5 +1,5 @@
 import { RateLimit, serveForwarded } from "@holdfast/api";
-import { assert, type BootId, type Millis, randomBytes, toHex } from "@holdfast/base";
+import { assert, type BootId, type Millis, randomBytes } from "@holdfast/base";
 import { DEFAULT_KEYSPACE, type Keyspace, type Keyspaces } from "@holdfast/keyspaces";
 import { NodeBudgets, Replica, type ReplicaDeps, type ReplicaOptions } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
@@ -81,7 +81,7 @@ export class LocalReplicas {
     const replica = new Replica(
       {
         self: plan.self,
-        bootId: toHex(randomBytes(random, 16)) as BootId,
+        bootId: randomBytes(random, 16).toHex() as BootId,
         nodes: plan.nodes,
         bootstrap: joining.bootstrap,
         mustJoin: joining.mustJoin,

@@ -1,4 +1,4 @@
-import { FIRST_GROUP, fromByteString, type Row, toHex } from "@holdfast/base";
+import { FIRST_GROUP, fromByteString, type Row } from "@holdfast/base";
 import { type CommandBatch, encodeBatch } from "@holdfast/protocol/commands";
 import { readGolden } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
@@ -39,7 +39,7 @@ function applied(log: readonly CommandBatch[], options: TestStoreOptions = {}) {
 }
 
 function inHex(rows: readonly Row[]): readonly (readonly string[])[] {
-  return rows.map(({ key, value }) => [toHex(fromByteString(key)), toHex(value)]);
+  return rows.map(({ key, value }) => [fromByteString(key).toHex(), value.toHex()]);
 }
 
 test("the rows of a log never change", () => {
@@ -96,7 +96,7 @@ test("the rows of a log with deadlines never change", () => {
 test("the row of the time from an entry never changes", () => {
   const time = { timeMs: 1_800_000_000_000, offsetMs: -300, isFromEntry: true } as const;
 
-  expect(toHex(encodeTtlClock(time))).toBe("0180a0f1c2b13401ac0201");
+  expect(encodeTtlClock(time).toHex()).toBe("0180a0f1c2b13401ac0201");
   expect(decodeTtlClock(encodeTtlClock(time))).toEqual(time);
 });
 

@@ -25,7 +25,7 @@ export function exactText(bytes: Uint8Array): string | undefined {
 }
 
 export function readable(bytes: Uint8Array): string | { readonly base64: string } {
-  return exactText(bytes) ?? { base64: btoa(toByteString(bytes)) };
+  return exactText(bytes) ?? { base64: bytes.toBase64() };
 }
 
 /** @throws RequestError `NOT_UTF8` */

@@ -1,4 +1,4 @@
-import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
+import { type ByteString, fromByteString, toByteString } from "@holdfast/protocol/runtime";
 import { BOOLEAN, checkFields, type Fields, POSITIVE, rule } from "../base/fields.ts";
 import { invalidArgument } from "../base/request-error.ts";
 import { CALL_FIELDS, type CallOptions, type ListOptions } from "../calls/call-options.ts";
@@ -95,9 +95,11 @@ function cursorAfter(key: ByteString, reverse: boolean): string {
   return `${reverse ? "r" : "f"}.${cursorOf(key)}`;
 }
 
+const BASE64URL = { alphabet: "base64url" } as const;
+
 /** Encodes a key in base64url. */
 export function cursorOf(key: ByteString): string {
-  return btoa(key).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return fromByteString(key).toBase64({ ...BASE64URL, omitPadding: true });
 }
 
 /**
@@ -111,7 +113,7 @@ function positionIn(
 ): { readonly key?: ByteString; readonly reverse: boolean | undefined } {
   if (!cursor) return { reverse: given };
   const [, direction, text = ""] = /^(?:([fr])\.)?([\w-]+)$/.exec(cursor) ?? [];
-  const key = text.length % 4 === 1 ? "" : atob(text.replaceAll("-", "+").replaceAll("_", "/"));
+  const key = text.length % 4 === 1 ? "" : toByteString(Uint8Array.fromBase64(text, BASE64URL));
   if (!contains(span, key))
     throw invalidArgument("the cursor does not belong to this key range; restart without a cursor");
   const reverse = direction === undefined ? given : direction === "r";

@@ -1,4 +1,4 @@
-import { messageOf, toHex } from "@holdfast/base";
+import { messageOf } from "@holdfast/base";
 import { checkDecoded } from "@holdfast/base/node";
 import type { Lock } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
@@ -87,7 +87,7 @@ async function runCommand(
     // A nested `holdfast` would otherwise change the keys of another keyspace.
     HOLDFAST_KEYSPACE: terminal.env["HOLDFAST_KEYSPACE"],
     HOLDFAST_LOCK_KEY: field({ isInteractive: false }, key),
-    HOLDFAST_LOCK_KEY_HEX: toHex(key),
+    HOLDFAST_LOCK_KEY_HEX: key.toHex(),
     HOLDFAST_LOCK_TOKEN: String(token),
   };
   using group = await ProcessGroup.start(command, { ...caller, env });

@@ -1,5 +1,6 @@
 import { messageOf } from "@holdfast/base";
 import { escapeControls } from "@holdfast/base/node";
+import { epochMsOf } from "../epoch-ms.ts";
 import { asText } from "../output/printable.ts";
 
 /** One line of a key export: docs/reference/formats/key-export.md. */
@@ -21,8 +22,8 @@ export class MalformedRecordError extends Error {}
 /** etcd's maximum lease TTL. */
 const TTL_SECONDS_MAX = 9_000_000_000;
 const FIELDS = ["key", "value", "ttlSeconds", "expiresAt"];
-/** RFC 3339. `Date.parse` alone guesses a missing time zone, and takes `5` for a day in 2001. */
-const TIME = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
+/** RFC 3339. Temporal also accepts other forms of ISO 8601. */
+const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
 /** Returns one line of JSON, including its newline. */
 export function formatRecord({ key, value, ttlSeconds, expiresAt }: KeyRecord): string {
@@ -125,11 +126,8 @@ function parseTtl(field: unknown): number | undefined {
 
 function parseTime(field: unknown): number | undefined {
   if (field === undefined) return undefined;
-  const [text = "", day = ""] = (typeof field === "string" && TIME.exec(field)) || [];
-  const time = Date.parse(text);
-  // `Date.parse` moves 30 February to March.
-  const isValid = time >= 0 && new Date(day).toISOString().startsWith(day);
-  if (!isValid)
+  const time = typeof field === "string" && TIME.test(field) ? epochMsOf(field) : undefined;
+  if (time === undefined || time < 0)
     throw new MalformedRecordError('"expiresAt" must be a time such as 2026-12-24T15:00:00Z');
   if (time <= Date.now() + TTL_SECONDS_MAX * 1000) return time;
   throw new MalformedRecordError(`"expiresAt" must be within ${TTL_SECONDS_MAX} s from now`);

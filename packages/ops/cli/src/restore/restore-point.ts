@@ -1,4 +1,5 @@
 import type { RestorePoint } from "@holdfast/backup";
+import { epochMsOf } from "../epoch-ms.ts";
 import { wholeNumber } from "../global-options.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -7,7 +8,7 @@ export interface PointOptions {
   readonly at?: string | undefined;
 }
 
-/** RFC 3339, with optional seconds. `Date.parse` alone takes `5` for a day in 2001. */
+/** RFC 3339, with optional seconds. */
 const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?$/i;
 
 /**
@@ -31,9 +32,8 @@ export function restorePoint({ revision, at }: PointOptions, now: number): Resto
 
 function timeOf(text: string): number {
   const [, day, clock, zone] = TIME.exec(text) ?? [];
-  const time = Date.parse(`${day}T${clock}${zone ?? "Z"}`);
-  // `Date.parse` moves 30 February to March.
-  if (day === undefined || Number.isNaN(time) || !new Date(day).toISOString().startsWith(day)) {
+  const time = epochMsOf(`${day}T${clock}${zone ?? "Z"}`);
+  if (time === undefined) {
     throw new UsageError(`--at expects a time such as 2026-12-24T15:00:00Z, not ${text}`);
   }
   if (zone !== undefined) return time;

@@ -8,18 +8,12 @@ export function bytesOf(text: string): Uint8Array {
 }
 
 export function fromBase64(base64 = ""): Uint8Array {
-  return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  return Uint8Array.fromBase64(base64);
 }
 
-/** Whether {@link toBase64} can return this text. */
+/** Whether `toBase64` can return this text. */
 export function isBase64(text: string): boolean {
   return /^([A-Za-z\d+/]{4})*([A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?$/.test(text);
-}
-
-export function toBase64(bytes: Uint8Array): string {
-  let binary = "";
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary);
 }
 
 /** Returns the text that the bytes are in UTF-8; `undefined` if they are none. */
@@ -61,5 +55,5 @@ export function prefixRange(prefix: Uint8Array): {
   const last = prefix.findLastIndex((byte) => byte < 0xff);
   const end = prefix.slice(0, last + 1);
   if (last >= 0) end[last] = (prefix[last] ?? 0) + 1;
-  return { key: toBase64(start), range_end: toBase64(last < 0 ? Uint8Array.of(0) : end) };
+  return { key: start.toBase64(), range_end: (last < 0 ? Uint8Array.of(0) : end).toBase64() };
 }

@@ -1,7 +1,6 @@
 import { messageOf } from "@holdfast/base";
 import { RequestFailure } from "../request-failure.ts";
 import { call } from "../requests.ts";
-import { toBase64 } from "./bytes.ts";
 import { holds, isSameState, type KeyState, versionOf } from "./key-state.ts";
 import { type Range, readRange } from "./read-range.ts";
 import type { ReadOptions } from "./use-chosen.ts";
@@ -41,7 +40,7 @@ export async function writeKey({ keyspace, key, seen, value }: KeyWrite): Promis
   const change =
     value === undefined
       ? { request_delete_range: { key } }
-      : { request_put: { key, value: toBase64(value), ignore_lease: revision > 0 } };
+      : { request_put: { key, value: value.toBase64(), ignore_lease: revision > 0 } };
   const txn = {
     compare: [{ key, target: "MOD", result: "EQUAL", mod_revision: revision }],
     success: [change],

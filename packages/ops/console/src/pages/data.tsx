@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { address, chosenKeyspace, linkTo, linkToData } from "../address.ts";
 import { cluster } from "../cluster-poller.ts";
 import { keyspacesOf } from "../cluster-state.ts";
-import { bytesOf, fromBase64, isBase64, keyName, prefixRange, toBase64 } from "../data/bytes.ts";
+import { bytesOf, fromBase64, isBase64, keyName, prefixRange } from "../data/bytes.ts";
 import { KeyDetails } from "../data/key-details.tsx";
 import { KeyRow } from "../data/key-row.tsx";
 import { KeyTree } from "../data/key-tree.tsx";
@@ -189,7 +189,7 @@ function Search({
   readonly known: readonly string[];
 }) {
   const [text, setText] = useState(prefix);
-  const typed = toBase64(bytesOf(text));
+  const typed = bytesOf(text).toBase64();
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     location.hash = linkToData({ prefix: text });

@@ -30,6 +30,7 @@ export {
   STOP_MESSAGE,
   signalChild,
   UnsupportedPlatformError,
+  useNativeCrc32c,
 } from "./platform.ts";
 export { repositoryUrl } from "./repository-url.ts";
 export { startThread } from "./start-thread.ts";

@@ -2,6 +2,8 @@
 import type { ChildProcess } from "node:child_process";
 import { constants } from "node:fs";
 import { uptime } from "node:os";
+import zlib from "node:zlib";
+import { accelerateCrc32c, type Crc32c } from "../crc32c.ts";
 import { codeOf, HoldfastError } from "../error.ts";
 
 const { platform } = process;
@@ -111,6 +113,14 @@ export function diskReadCount(): number | undefined {
  */
 export function bootTimeMs(): number | undefined {
   return platform === "linux" && PLATFORM.isNode ? uptime() * 1000 : undefined;
+}
+
+/**
+ * Lets `crc32c` use the CPU's instruction. Bun and Deno lack `zlib.crc32c`, and so does
+ * `@types/node`.
+ */
+export function useNativeCrc32c(): void {
+  accelerateCrc32c((zlib as { crc32c?: Crc32c }).crc32c);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { type Random, SeededRandom, toHex } from "@holdfast/base";
+import { type Random, SeededRandom } from "@holdfast/base";
 import type { FuzzTarget } from "./fuzz-target.ts";
 
 export interface FuzzRun {
@@ -37,7 +37,7 @@ export class FuzzFailure extends Error {
     const { target, seed, inputNumber, input, cause } = found;
     super(
       `fuzz target ${target}, seed ${seed}, input ${inputNumber}: ${String(cause)}\n` +
-        `${input.length} bytes: ${toHex(input)}`,
+        `${input.length} bytes: ${input.toHex()}`,
       { cause },
     );
     this.input = input;

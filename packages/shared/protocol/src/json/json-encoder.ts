@@ -102,7 +102,7 @@ export class JsonEncoder {
     }
   }
 
-  /** Before Node.js 25, the library decodes each character in JavaScript. */
+  /** The library would decode the URL-safe alphabet in JavaScript, too slowly for one step. */
   #base64({ number }: DescField, text: string): void {
     const bytes = Buffer.from(text, "base64");
     this.#add(

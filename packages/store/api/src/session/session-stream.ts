@@ -6,7 +6,6 @@ import {
   type Millis,
   messageOf,
   type Random,
-  toHex,
 } from "@holdfast/base";
 import {
   decodeBatchHeader,
@@ -146,7 +145,7 @@ export class SessionStream {
       return;
     }
     this.#session = request.sessionId;
-    this.#name = toHex(request.sessionId);
+    this.#name = request.sessionId.toHex();
     this.#state = "open";
     this.#sendStarted(this.#owner.members());
   }

@@ -1,10 +1,10 @@
 import { createHash, type Hash } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
 import { crc32c, FIRST_GROUP, messageOf, type Revision, type Row } from "@holdfast/base";
+import { useNativeCrc32c } from "@holdfast/base/node";
 import { CorruptRowError, decodeMeta, rowLayout } from "@holdfast/state-machine";
 import {
   EarlierBuildError,
-  loadNativeCrc32c,
   RowStreamDecoder,
   SNAPSHOT_LIMITS,
   SnapshotCorruptError,
@@ -71,7 +71,7 @@ export async function readSnapshotFile(
   path: string,
   listener: SnapshotListener = {},
 ): Promise<SnapshotSummary> {
-  await loadNativeCrc32c();
+  useNativeCrc32c();
   const conversion = (await isDevelopmentSnapshot(path))
     ? new (await import("../development-builds/rows.ts")).RowConverter()
     : undefined;

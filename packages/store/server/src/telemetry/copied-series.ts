@@ -1,7 +1,7 @@
-import { Counter, Gauge, type Metric, type Registry } from "prom-client";
+import { Counter, Gauge, type Metric, type Registry } from "@prometheus-io/client";
 import type { DurationCounts } from "./duration-counts.ts";
 
-/** A line of the histogram in the form of prom-client. */
+/** A line of the histogram in the form of Prometheus's client. */
 export interface HistogramValue {
   readonly metricName: string;
   readonly labels: Readonly<Record<string, string | number>>;
@@ -34,8 +34,13 @@ export class CopiedSeries {
   }
 
   /** Adds a gauge with labels. A scrape shows only the series that `copy` sets. */
-  gauges(name: string, help: string, labelNames: string[], copy: (gauge: Gauge) => void): void {
-    const gauge: Gauge = new Gauge({
+  gauges(
+    name: string,
+    help: string,
+    labelNames: string[],
+    copy: (gauge: Gauge<string>) => void,
+  ): void {
+    const gauge: Gauge<string> = new Gauge({
       name,
       help,
       labelNames,
@@ -51,9 +56,9 @@ export class CopiedSeries {
     name: string,
     help: string,
     labelNames: string[],
-    copy: (counter: Counter) => void,
+    copy: (counter: Counter<string>) => void,
   ): void {
-    const counter: Counter = new Counter({
+    const counter: Counter<string> = new Counter({
       name,
       help,
       labelNames,

@@ -1,5 +1,5 @@
 import type { Node } from "@holdfast/replica-host";
-import { Gauge, Registry } from "prom-client";
+import { Gauge, Registry } from "@prometheus-io/client";
 
 /**
  * Returns the series about degraded nodes as text. Every node reports all of them, because a sick

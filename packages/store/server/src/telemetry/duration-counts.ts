@@ -1,6 +1,6 @@
 /**
- * Counts durations for a histogram. A histogram of prom-client would build a key from its labels
- * for each one.
+ * Counts durations for a histogram. A histogram of Prometheus's client would build a key from its
+ * labels for each one.
  */
 export class DurationCounts {
   /** The upper bounds of the buckets, in seconds. */

@@ -2,7 +2,7 @@ import { clusterSafety, lastCopies } from "@holdfast/base";
 import type { KeyspaceState } from "@holdfast/keyspaces";
 import type { ReplicaStatus } from "@holdfast/replica";
 import { limitsInUse, type Node, type OpenReplica } from "@holdfast/replica-host";
-import { Counter, Gauge, Registry } from "prom-client";
+import { Counter, Gauge, Registry } from "@prometheus-io/client";
 
 type Series<Source> = readonly [name: string, help: string, read: (source: Source) => number];
 

@@ -4,7 +4,7 @@ import type { BackupHealth } from "@holdfast/backup";
 import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
 import type { CheckStatus } from "@holdfast/replica";
 import type { DiskSpaceStatus } from "@holdfast/storage";
-import { Counter, collectDefaultMetrics, Gauge, type Registry } from "prom-client";
+import { Counter, collectDefaultMetrics, Gauge, type Registry } from "@prometheus-io/client";
 import type { NodeCertificates } from "../node-certificates.ts";
 import type { MethodCalls, MethodName, RpcMetrics } from "../requests/rpc-metrics.ts";
 import { CopiedSeries, type HistogramValue, histogramValues } from "./copied-series.ts";
@@ -275,7 +275,7 @@ export class NodeMetrics {
 
   #buildInfo(): void {
     const labels = { ...BUILD, etcd_version: ETCD_VERSION, node_version: process.version };
-    const gauge: Gauge = new Gauge({
+    const gauge: Gauge<string> = new Gauge({
       name: "holdfast_build_info",
       help: "Always 1; the labels carry build information.",
       labelNames: Object.keys(labels),
@@ -405,11 +405,18 @@ export class NodeMetrics {
   }
 
   /**
-   * prom-client cannot leave out its monitor of the event loop, which would wake an idle node. So
-   * its series are replaced.
+   * The library cannot leave out its monitors of the event loop, which would wake an idle node. So
+   * their series are replaced.
    */
   #defaultMetrics(delay: EventLoopDelay): void {
-    collectDefaultMetrics({ register: this.#registry, eventLoopMonitoringPrecision: 2 ** 31 - 1 });
+    const neverMs = 2 ** 31 - 1;
+    collectDefaultMetrics({
+      register: this.#registry,
+      eventLoopMonitoringPrecision: neverMs,
+      eventLoopUtilizationTimeout: neverMs,
+    });
+    for (const kind of ["summary", "histogram"])
+      this.#registry.removeSingleMetric(`nodejs_eventloop_utilization_${kind}`);
     for (const figure of ["min", "max", "mean", "stddev", "p50", "p90", "p99"]) {
       this.#registry.removeSingleMetric(`nodejs_eventloop_lag_${figure}_seconds`);
     }

@@ -1,6 +1,6 @@
 import { hexId, type MemberId } from "@holdfast/base";
 import type { PeerStats } from "@holdfast/transport";
-import { Histogram, type Registry } from "prom-client";
+import { Histogram, type Registry } from "@prometheus-io/client";
 import { CopiedSeries } from "./copied-series.ts";
 
 /** 0.1 ms to 3.3 s, as in etcd. */

@@ -1,6 +1,6 @@
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
 import type { MemberCounts, ReplicaDeps } from "@holdfast/replica";
-import { Registry } from "prom-client";
+import { Registry } from "@prometheus-io/client";
 import { DurationCounts } from "./duration-counts.ts";
 import { SnapshotMetrics } from "./snapshot-metrics.ts";
 

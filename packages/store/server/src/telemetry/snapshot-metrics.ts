@@ -1,5 +1,5 @@
 import type { SnapshotObserver, SnapshotTransfer } from "@holdfast/replica";
-import { Counter, Gauge, Histogram, type Registry } from "prom-client";
+import { Counter, Gauge, Histogram, type Registry } from "@prometheus-io/client";
 
 /** 0.1 s to 14 minutes, as in etcd. */
 const BUCKETS = Array.from({ length: 14 }, (_, power) => 0.1 * 2 ** power);

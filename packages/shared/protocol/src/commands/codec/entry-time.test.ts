@@ -1,4 +1,3 @@
-import { toHex } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { decodeBatch, encodeBatch } from "./command-codec.ts";
 import { batchOfEntry, datedEntry, timeOfEntry } from "./entry-time.ts";
@@ -9,14 +8,14 @@ const batch = encodeBatch({ session, firstSequence: 1, ackedBelow: 0, operations
 test("the bytes of an entry's time never change", () => {
   const payload = datedEntry(Uint8Array.of(1), { timeMs: 1_800_000_000_001, offsetMs: -2 });
 
-  expect(toHex(payload)).toBe("8001a3185c5001fffffffffffe01");
+  expect(payload.toHex()).toBe("8001a3185c5001fffffffffffe01");
 });
 
 test.each([0, 255, -256, 2 ** 32, -(2 ** 40) - 1, 2 ** 47 - 1])("an offset of %i is kept", (ms) => {
   const payload = datedEntry(batch, { timeMs: Math.abs(ms), offsetMs: ms });
 
   expect(timeOfEntry(payload)).toEqual({ timeMs: Math.abs(ms), offsetMs: ms });
-  expect(toHex(batchOfEntry(payload))).toBe(toHex(batch));
+  expect(batchOfEntry(payload).toHex()).toBe(batch.toHex());
 });
 
 test("an entry of an earlier feature level is a batch without a time", () => {

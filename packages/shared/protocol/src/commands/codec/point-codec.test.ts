@@ -1,4 +1,4 @@
-import { fromByteString, fromHex, toHex } from "@holdfast/base";
+import { fromByteString } from "@holdfast/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { pointQuery } from "../query.ts";
@@ -11,9 +11,9 @@ const bytes = (text: string) => Uint8Array.from(fromByteString(text));
 const keys = fc.constantFrom("k", "\0\u00ff", "k".repeat(256));
 const AB = bytes("ab");
 /** The key "k" with the value "ab", the revisions 2 and 3, the version 4, and the lease 5. */
-const RECORD = fromHex(
+const RECORD = Uint8Array.fromHex(
   "000000010000000240000000000000004008000000000000401000000000000000000000000000056b6162",
-) as Uint8Array;
+);
 
 test("reads of single keys get the short form, as texts and as queries", async () => {
   await fc.assert(
@@ -75,9 +75,9 @@ test("decodes the results of single keys, also in the middle of a buffer", async
 test("the bytes of the short forms never change", () => {
   const pair = { key: "k", value: AB, createRevision: 2, modRevision: 3, version: 4, lease: 5n };
 
-  expect(toHex(encodeQueries(["k", "ab"]))).toBe("0192c4036b616201");
-  expect(toHex(encodePointResults(9, [pair, undefined]))).toBe(
-    `0192c42f${toHex(RECORD)}0000000009`,
+  expect(encodeQueries(["k", "ab"]).toHex()).toBe("0192c4036b616201");
+  expect(encodePointResults(9, [pair, undefined]).toHex()).toBe(
+    `0192c42f${RECORD.toHex()}0000000009`,
   );
 });
 

@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
-import { crc32c } from "@holdfast/base";
 import { expect, test } from "vitest";
-import { loadNativeCrc32c } from "./native-crc32c.ts";
+import { crc32c } from "../src/crc32c.ts";
+import { useNativeCrc32c } from "../src/node/platform.ts";
 
-test("the native CRC matches ours, including incremental updates", async () => {
-  expect(await loadNativeCrc32c()).toBe(true);
+test("the native CRC matches ours, including incremental updates", () => {
+  useNativeCrc32c();
   const bytes = new Uint8Array(randomBytes(100_000));
 
   for (const previous of [0, 1, 2 ** 31, 2 ** 32 - 1]) {
