@@ -1,6 +1,6 @@
 // Helm against an API server without a kubelet, so no pod starts.
 import { generateKeyPairSync } from "node:crypto";
-import { writeFile } from "node:fs/promises";
+import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { freePorts, Subprocess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
@@ -26,7 +26,7 @@ async function startApiServer(directory: string, etcd: string, port: number): Pr
   });
 }
 
-test("the chart rejects an upgrade that lacks a setting", {
+test("the chart rejects an upgrade that lacks a setting or a manual step", {
   timeout: 2 * WITHIN_MS,
 }, async (context) => {
   for (const tool of ["helm", "kube-apiserver"]) requireTool(tool, context);
@@ -35,10 +35,10 @@ test("the chart rejects an upgrade that lacks a setting", {
   await using _ = await startApiServer(cluster.directory, cluster.node("n1").client, port);
   const access = `--kubeconfig=/dev/null --kube-apiserver=https://127.0.0.1:${port}
     --kube-token=token --kube-insecure-skip-tls-verify --namespace=default`;
-  const apply = (name: string, flags = "") =>
+  const apply = (name: string, flags = "", chart = CHART) =>
     run(
       `helm ${access} upgrade --install ${name} --no-hooks --set image.tag=a,allowSharedMachines=true ${flags}`,
-      CHART,
+      chart,
     );
   await expect
     .poll(() => apply("open", "--set allowAnonymous=true"), { timeout: WITHIN_MS, interval: 1_000 })
@@ -49,4 +49,13 @@ test("the chart rejects an upgrade that lacks a setting", {
 
   // A new release needs no setting, and neither does its upgrade.
   for (const revision of [1, 2]) expect(await apply("closed")).toContain(`REVISION: ${revision}`);
+
+  // Chart 0.6.0 marks a release that began with chart 0.2.0 in this way.
+  const marking = join(cluster.directory, "chart");
+  await cp(CHART, marking, { recursive: true, dereference: true });
+  const nodes = join(marking, "templates/nodes.yaml");
+  const mark = 'holdfast/has-replicas: "true"\n    holdfast/nodes:';
+  await writeFile(nodes, (await readFile(nodes, "utf8")).replace("holdfast/nodes:", mark));
+  await apply("marked", "", marking);
+  await expect(apply("marked")).rejects.toThrow("chart 0.2.0");
 });
