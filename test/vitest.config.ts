@@ -36,6 +36,10 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const WORKERS = Math.max(3, availableParallelism() - 1);
 /** The tests that download packages may need the certificates of a proxy. */
 const FOR_DOWNLOADS = { NODE_EXTRA_CA_CERTS: process.env["NODE_EXTRA_CA_CERTS"] ?? "" };
+/**
+ * Programs that tests start from source would otherwise strip the types of each file every time.
+ */
+const FROM_SOURCE = { NODE_COMPILE_CACHE: `${ROOT}node_modules/.cache/node` };
 
 type Group = NonNullable<TestProjectInlineConfiguration["test"]> & { include: string[] };
 
@@ -65,6 +69,7 @@ const GROUPS: readonly Group[] = [
       "packages/raft/test/{explorer,mutants}/*.test.ts",
     ],
     maxWorkers: WORKERS,
+    env: FROM_SOURCE,
     testTimeout: 1_800_000,
     sequence: { groupOrder: 1 },
   },
@@ -123,7 +128,7 @@ const GROUPS: readonly Group[] = [
     name: "unit",
     include: ["packages/**/*.test.ts"],
     maxWorkers: WORKERS,
-    env: temporaryDirectories(),
+    env: { ...temporaryDirectories(), ...FROM_SOURCE },
     sequence: { groupOrder: 1 },
   },
   {

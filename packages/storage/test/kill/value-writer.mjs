@@ -1,11 +1,15 @@
 // Checks the rows of a state with value files, and prints "opened <batch>". Then it writes and
 // collects until it is killed, and prints "durable <batch>" after each batch.
 import { writeSync } from "node:fs";
+import { flushCompileCache } from "node:module";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { SeededRandom, Semaphore, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { nodeFiles, openLevelEngine, ValueEngine } from "../../src/index.ts";
+
+// Node writes its compile cache at the exit, which a killed process never reaches.
+flushCompileCache();
 
 const KIB = 1024;
 const KEYS = 200;

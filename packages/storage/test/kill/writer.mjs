@@ -2,6 +2,7 @@
 // acknowledged write: "started", "log <last index> <term> <vote>", "state <index>". Arguments:
 // directory, seed, and "early" to print each line before the write, which the parent must detect.
 import { writeSync } from "node:fs";
+import { flushCompileCache } from "node:module";
 import { join } from "node:path";
 import { fromByteString, SeededRandom, silentLogger, toByteString } from "@holdfast/base";
 import {
@@ -11,6 +12,9 @@ import {
   StateStore,
   WriteAheadLog,
 } from "../../src/index.ts";
+
+// Node writes its compile cache at the exit, which a killed process never reaches.
+flushCompileCache();
 
 const [directory, seed, early] = process.argv.slice(2);
 const random = new SeededRandom(Number(seed));

@@ -1,6 +1,10 @@
-// Runs a peer network in a child process that tests can kill. Uses the built packages.
+// Runs a peer network in a child process that tests can kill.
+import { flushCompileCache } from "node:module";
 import { SeededRandom, silentLogger } from "@holdfast/base";
 import { GrpcPeerNetwork } from "@holdfast/transport";
+
+// Node writes its compile cache at the exit, which a killed process never reaches.
+flushCompileCache();
 
 let identity = JSON.parse(process.argv[2]);
 const tell = (message) => process.send?.(message);
