@@ -238,7 +238,7 @@ function usage(): string {
   });
   return `npm run bench -- [CASE] [OPTIONS]
 
-Prints a table, and exits with status 1 if a row misses its target. Needs Linux, Go and npm run build.
+Prints a table, and exits with status 1 if a row misses its target. Needs Linux and Go.
 
 Cases:
 ${cases.join("\n")}
