@@ -63,7 +63,7 @@ export const LIBRARIES: readonly Library[] = [
   },
   {
     name: "jetcd",
-    title: "Java: `jetcd` 0.8.8",
+    title: "Java: `jetcd` 0.8.7",
     tools: ["mvn", "javac"],
     build: [
       // The jars of an earlier version must not stay on the class path.

@@ -10,7 +10,7 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
-      <version>1.87.0</version>
+      <version>1.85.1</version>
     </dependency>
   </dependencies>
 </project>
