@@ -148,6 +148,7 @@ for (const [row, name] of rows.entries()) {
     if (isMisplacedTest(path))
       problems.push(`${path}: name the test after the file beside it, or move it to test/`);
     const isTest = path.endsWith(".test.ts") || path.startsWith(`${directory}/test/`);
+    if (!isTest) problems.push(...escapingImports(path, directory));
     for (const [target, imported] of importsOf(path)) {
       if (imported === name) continue;
       (isTest ? inTests : inSource).add(imported);
@@ -201,13 +202,26 @@ function sdkProblems(path) {
   const folder = posix.dirname(posix.relative(SDK, path));
   const layerOf = (name) => SDK_LAYERS.findIndex((layer) => layer.includes(name));
   if (layerOf(folder) < 0) return [`${path}: ${folder} has no layer in SDK_LAYERS`];
-  const code = readFileSync(join(root, path), "utf8");
-  return Array.from(code.matchAll(/\b(?:from|import)\b[\s(]*"(\.[^"]+)"/g), ([, target]) => target)
+  if (importsOf(path).some(([, name]) => name === "client"))
+    return [`${path} must not import its own package`];
+  return relativeImportsOf(path)
     .filter((target) => {
       const imported = posix.dirname(posix.join(folder, target));
       return imported !== folder && layerOf(imported) >= layerOf(folder);
     })
     .map((target) => `${path} must not import ${target}, which is not in a lower layer`);
+}
+
+/** A relative path into another package would bypass the layers. */
+function escapingImports(path, directory) {
+  return relativeImportsOf(path)
+    .filter((target) => !posix.join(posix.dirname(path), target).startsWith(`${directory}/`))
+    .map((target) => `${path} must import ${target} by the name of its package`);
+}
+
+function relativeImportsOf(path) {
+  const code = readFileSync(join(root, path), "utf8");
+  return Array.from(code.matchAll(/\b(?:from|import)\b[\s(]*"(\.[^"]+)"/g), ([, target]) => target);
 }
 
 /** The packages that a package depends on, directly or not. Excludes development dependencies. */

@@ -74,7 +74,7 @@ function isTrusted({ uid, mode }, file) {
 
 /** Needs no lock: a command that reads the file too early finds a wrong checksum. */
 function write({ file, sourceChecksum, script }) {
-  // Saves the cost of the next line in a read-only installation.
+  // In a read-only installation, fail before the costly serialization.
   fs.accessSync(dirname(file), fs.constants.W_OK);
   const data = script.createCachedData();
   const bytes = Buffer.concat([Buffer.alloc(CHECKSUM_BYTES), data]);

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { IS_BUNDLED } from "@holdfast/base";
 import { repositoryUrl } from "@holdfast/base/node";
 
-/** The program that starts a node. A command that runs from source starts its nodes from source. */
+/** The program with which `up` starts a node. If `up` runs from source, so do its nodes. */
 export const COMMAND_PATH: string = fileURLToPath(
   new URL(IS_BUNDLED ? "../bin/holdfast.mjs" : "main.ts", import.meta.url),
 );

@@ -62,7 +62,10 @@ export class ClientWatches {
     for (const watch of [...this.#open]) watch.fail(error);
   }
 
-  /** Writes still work, so a normal end could pass for the change that a lock function awaits. */
+  /**
+   * Fails the watches of running lock functions. Their writes still work, so a function could
+   * mistake a normal end for the change that it awaits.
+   */
   failInHolders(): void {
     for (const watch of [...this.#open])
       if (this.#holderOf.get(watch)?.phase === "running") watch.fail(closedError("not-applied"));

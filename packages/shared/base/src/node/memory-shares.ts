@@ -25,6 +25,8 @@ export interface MemoryShare {
   readonly share: number;
   /** If set, the share grows with the budget, and reaches this value at 1 GiB for data. */
   readonly ampleShare?: number;
+  /** Set if a node with 1 GiB for data has no such pool. */
+  readonly isForSmallBudgets?: true;
   /** Each byte of this pool also counts in one of those, so it adds nothing to the total. */
   readonly within?: readonly MemoryPool[];
 }
@@ -43,7 +45,7 @@ export const MEMORY_SHARES: Readonly<Record<MemoryPool, MemoryShare>> = {
   anonymous: { share: 1 / 16 },
   incompleteRequests: { share: 1 / 4, within: CLIENTS },
   unreadResponses: { share: 1 / 4, within: CLIENTS },
-  largeRequests: { share: 1 / 64 },
+  largeRequests: { share: 1 / 64, isForSmallBudgets: true },
 
   // The services.
   queuedRequests: { share: 1 / 16 },
@@ -61,12 +63,12 @@ export const MEMORY_SHARES: Readonly<Record<MemoryPool, MemoryShare>> = {
   logCache: { share: 1 / 64 },
 
   // The state.
-  /** For each of two large writes at once, and again for leases and for sessions (decision 81). */
+  /** Applies up to four times: to two large writes, to leases and to sessions (decision 81). */
   appliedWrite: { share: 1 / 8, ampleShare: 1 / 2 },
   keyIndex: { share: 1 / 16, ampleShare: 1 / 4 },
   overlay: { share: 1 / 16 },
   recentRows: { share: 1 / 32 },
 
   // The process.
-  deadBuffers: { share: 3 / 16 },
+  deadBuffers: { share: 3 / 16, isForSmallBudgets: true },
 };
