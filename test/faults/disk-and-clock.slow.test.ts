@@ -1,4 +1,5 @@
 import { UniqueWrites } from "@holdfast/chaos";
+import { AdminEndpoint } from "@holdfast/client";
 import type { Faults } from "@holdfast/config";
 import { afterEach, expect, test } from "vitest";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
@@ -54,6 +55,16 @@ test("a shifted wall clock changes the time in the log, and not the leader", asy
   const { time } = JSON.parse(await leader.untilLogged('"clockOffsetMs"'));
   expect(Date.parse(time) - Date.now()).toBeGreaterThan(HOUR_MS / 2);
   expect(await cluster().leader()).toBe(leader);
+});
+
+test("a node reports that its shifted clock differs from the majority", async () => {
+  const leader = await cluster().leader();
+  using admin = new AdminEndpoint(leader.client);
+
+  await leader.injectFaults({ clockOffsetMs: HOUR_MS });
+
+  const offset = async () => (await admin.describe({ timeoutMs: 10_000 })).clockOffsetSeconds;
+  await expect.poll(offset, { timeout: 30_000 }).toBeCloseTo(HOUR_MS / 1000, -2);
 });
 
 test("a node that wakes from a suspension without its peers reports how old its data may be", async () => {

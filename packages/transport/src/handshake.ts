@@ -81,8 +81,8 @@ function versionProblem(writer: PeerIdentity, reader: PeerIdentity): string | un
   const { name, readsLevel: reads } = reader;
   const written = versionOf(writer);
   if (reads < OLDEST_LEVEL) return skippedReleaseMessage(name, reads);
-  // In such a cluster, the previous release uses formats that this build no longer supports, and
-  // accepts still older peers (decision 20).
+  // In a cluster below `OLDEST_LEVEL`, the previous release uses formats that this build no longer
+  // supports, and accepts still older peers (decision 20).
   if (reads === OLDEST_LEVEL && Math.max(written, versionOf(reader)) < OLDEST_LEVEL) {
     return (
       `node ${name} runs the previous release, but a rolling upgrade needs cluster version ${OLDEST_LEVEL}: ` +

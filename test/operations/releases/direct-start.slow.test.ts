@@ -259,7 +259,7 @@ describe("a cluster of the previous release that an absent member keeps below it
     await admin.change({ kind: "set-voters", ids }, call);
 
     expect((await run("cluster", "rolling-restart", "--force")).stderr).toMatchInlineSnapshot(`
-      "error EARLIER_BUILD: a rolling upgrade needs cluster version 6, which the cluster cannot reach without n3, so no node was restarted. Start each absent member with version 0.6.0, or remove it. Or stop all nodes and then start them
+      "error EARLIER_BUILD: a rolling upgrade needs cluster version 6, which the cluster cannot reach without n3, so no node was restarted. Start each absent member with version 0.6.0, or remove it. Or stop all nodes, and start them with this version
         next: see docs/guides/maintain.md#upgrade
       "
     `);

@@ -365,12 +365,14 @@ export class ArchiveWriter {
       recoveredAt > (before?.beganAt ?? recoveredAt) &&
       this.#replica.status().compactRevision > (before?.newest?.revision ?? 0);
     const follows = relation === "unknown" || isRecovered ? before?.id : undefined;
-    const origin = { clusterName, time: this.#host.wallTime(), restoredFrom, restoreId, follows };
-    await announceSuccessor(
-      store,
-      id,
-      [...earlier, ...others].filter((each) => isSource(each, follows ?? restoredFrom)),
-    );
+    const sources = [...earlier, ...others].filter((one) => isSource(one, follows ?? restoredFrom));
+    // A snapshot file names only its cluster, which may have several histories. A history that this
+    // one follows may still get a late record from a former leader.
+    const numbers = follows === undefined ? sources.map((one) => one.activity.agesNumber) : [];
+    const sourceAgesNumber = numbers.length > 0 ? Math.max(...numbers) : undefined;
+    const time = this.#host.wallTime();
+    const origin = { clusterName, time, restoredFrom, sourceAgesNumber, restoreId, follows };
+    await announceSuccessor(store, id, sources);
     await writeRecord(store, originName(id), origin);
     if (isRecovered) {
       logger.warn(

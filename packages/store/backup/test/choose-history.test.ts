@@ -12,13 +12,17 @@ function written(id: string, from: number, to: number, origin: Partial<Origin> =
 }
 
 const FIRST = written("a.0", 0, 10);
-const RESTORED = written("b.0", 11, 20, { restoredFrom: "a.0" });
+const RESTORED = written("b.0", 11, 20, { restoredFrom: "a.0", sourceAgesNumber: 7 });
 const idle = (activity: Activity) =>
   new History(FIRST.id, FIRST.objects, FIRST.origin, [], activity);
 const WENT_BACK = written("a.12345678", 11, 20);
 
 test.each([
-  ["was restored from the other one", [idle({ rivals: [], ranAt: 10 }), RESTORED], undefined],
+  [
+    "was restored from the other one",
+    [idle({ rivals: [], agesNumber: 7, ranAt: 10 }), RESTORED],
+    undefined,
+  ],
   [
     "ends a line of restores",
     [FIRST, RESTORED, written("c.0", 21, 30, { restoredFrom: "b" })],
@@ -42,12 +46,17 @@ test.each([
   ],
   [
     "the original cluster was idle, and has objected to the restore",
-    [idle({ rivals: [RESTORED.id], ranAt: 10 }), RESTORED],
+    [idle({ rivals: [RESTORED.id], agesNumber: 7, ranAt: 10 }), RESTORED],
     undefined,
   ],
   [
     "the original cluster was idle, and has recorded its ages after the restore",
-    [idle({ rivals: [], ranAt: 12 }), RESTORED],
+    [idle({ rivals: [], agesNumber: 7, ranAt: 12 }), RESTORED],
+    undefined,
+  ],
+  [
+    "it has done so by a clock that is behind",
+    [idle({ rivals: [], agesNumber: 8, ranAt: 10 }), RESTORED],
     undefined,
   ],
   [

@@ -18,7 +18,7 @@ import { HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archi
 
 /** One line for each object: its name, and its content in hexadecimal digits. */
 const GOLDEN = "golden/backup-1.txt";
-const ORIGIN: Required<Omit<Origin, "restoreId">> = {
+const ORIGIN: Required<Omit<Origin, "restoreId" | "sourceAgesNumber">> = {
   clusterName: "c",
   time: 1,
   restoredFrom: "12.0",
@@ -57,9 +57,10 @@ test("the objects of a backup never change", async () => {
 test("the origin of a first-start restore never changes", async () => {
   const { store } = await TestArchive.create();
 
-  await writeRecord(store, originName(HISTORY), { ...ORIGIN, restoreId: "1f" });
+  const origin = { ...ORIGIN, restoreId: "1f", sourceAgesNumber: 7 };
+  await writeRecord(store, originName(HISTORY), origin);
 
-  expect((await readHistories(store))[0]?.origin).toEqual({ ...ORIGIN, restoreId: "1f" });
+  expect((await readHistories(store))[0]?.origin).toEqual(origin);
 });
 
 test("a backup of version 1 passes a drill", async () => {

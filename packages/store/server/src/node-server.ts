@@ -325,7 +325,8 @@ function openNode(
     self: configured(self),
     nodes: config.nodes.map(configured),
     joining: { ...start, checkBootstrap: backups?.checkBootstrap },
-    wallClock: Date.now,
+    // A clock fault replaces the function.
+    wallClock: () => Date.now(),
     replicasMax: machine.memory.replicasMax,
     replicaOptions: replicaOptions(config, machine.memory),
     serviceOptions: {

@@ -52,7 +52,7 @@ export async function checkClusterVersion(
     if (!(failure instanceof Error) || codeOf(failure.cause) !== "CLUSTER_VERSION") throw failure;
     const { EarlierBuildError } = await import("@holdfast/storage");
     throw new EarlierBuildError(
-      `a rolling upgrade needs cluster version ${OLDEST_LEVEL}, which the cluster cannot reach without ${absent.join(" and ")}, so no node was restarted. Start each absent member with version 0.6.0, or remove it. Or stop all nodes and then start them`,
+      `a rolling upgrade needs cluster version ${OLDEST_LEVEL}, which the cluster cannot reach without ${absent.join(" and ")}, so no node was restarted. Start each absent member with version 0.6.0, or remove it. Or stop all nodes, and start them with this version`,
     );
   }
 }

@@ -117,8 +117,10 @@ export function isSource({ id, cluster }: History, from: string | undefined): bo
  * A leader before version 0.7.0 objects to no rival, but it too writes records while it is idle.
  */
 function hasOutlived(source: History, history: History): boolean {
-  const { rivals, ranAt } = source.activity;
-  if (rivals.includes(history.id) || ranAt > history.beganAt) return true;
+  const { rivals, agesNumber, ranAt } = source.activity;
+  if (rivals.includes(history.id)) return true;
+  if (agesNumber > (history.origin?.sourceAgesNumber ?? agesNumber)) return true;
+  // An origin of 0.6.0 lacks that number. Dates need the clocks of both clusters to agree.
   const latest = [source.newest, ...source.all("hashes", "drills")];
-  return latest.some((each) => (each?.time ?? 0) > history.beganAt);
+  return ranAt > history.beganAt || latest.some((each) => (each?.time ?? 0) > history.beganAt);
 }

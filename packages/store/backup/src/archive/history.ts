@@ -10,6 +10,8 @@ export interface Origin {
   readonly time: number;
   /** The id of the history or cluster from which the cluster was restored. */
   readonly restoredFrom?: string | undefined;
+  /** The {@link Activity.agesNumber} of that history when this one began. */
+  readonly sourceAgesNumber?: number | undefined;
   /** Identifies the arguments of that restore, if it had `--first-start`. */
   readonly restoreId?: string | undefined;
   /**
@@ -23,7 +25,9 @@ export interface Origin {
 export interface Activity {
   /** The histories that began with its data, and to which its leader has objected. */
   readonly rivals: readonly string[];
-  /** When a leader last ran, in ms since 1970; 0 if unknown. It records that every five minutes. */
+  /** The number of its last record of ages. A leader writes one at least every five minutes. */
+  readonly agesNumber: number;
+  /** When its leader last ran, by that record, in ms since 1970; 0 if unknown. */
   readonly ranAt: number;
 }
 
@@ -77,7 +81,7 @@ export class History {
     objects: readonly ArchiveObject[],
     origin?: Origin,
     marks: readonly ClockMark[] = [],
-    activity: Activity = { rivals: [], ranAt: 0 },
+    activity: Activity = { rivals: [], agesNumber: 0, ranAt: 0 },
   ) {
     this.activity = activity;
     this.marks = marks;

@@ -11,7 +11,7 @@ import {
 import { decodeRecord } from "./archive-records.ts";
 import { marksOf } from "./clock-marks.ts";
 import { History, type Origin } from "./history.ts";
-import { readLastRun } from "./snapshot-ages.ts";
+import { agesNumberOf, readLastRun } from "./snapshot-ages.ts";
 import { relatedIn } from "./successors.ts";
 
 export function originName(history: string): string {
@@ -35,7 +35,11 @@ export async function readHistories(store: BackupStore, prefix = ""): Promise<re
     const inside = names.filter((name) => name.startsWith(directoryOf(id)));
     // Only a choice between histories needs this record.
     const ranAt = ids.size > 1 ? await readLastRun(store, id) : 0;
-    const activity = { rivals: relatedIn(inside, "rivals"), ranAt };
+    const activity = {
+      rivals: relatedIn(inside, "rivals"),
+      agesNumber: agesNumberOf(inside),
+      ranAt,
+    };
     if (own.length > 0 || origin !== undefined)
       histories.push(new History(id, own, origin, marksOf(inside), activity));
   }
@@ -106,15 +110,14 @@ async function listWhole(store: BackupStore, prefix: string): Promise<readonly s
 async function readOrigin(store: BackupStore, id: string): Promise<Origin | undefined> {
   const name = originName(id);
   try {
-    const { clusterName, time, restoredFrom, restoreId, follows } = await decodeRecord(
-      name,
-      store.read(name),
-    );
+    const { clusterName, time, restoredFrom, sourceAgesNumber, restoreId, follows } =
+      await decodeRecord(name, store.read(name));
     if (typeof clusterName !== "string" || typeof time !== "number") return undefined;
     return {
       clusterName,
       time,
       ...(typeof restoredFrom === "string" && { restoredFrom }),
+      ...(typeof sourceAgesNumber === "number" && { sourceAgesNumber }),
       ...(typeof restoreId === "string" && { restoreId }),
       ...(typeof follows === "string" && { follows }),
     };

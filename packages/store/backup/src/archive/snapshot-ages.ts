@@ -8,6 +8,7 @@ import type { History } from "./history.ts";
 
 /** The maximum size of the record with the ages, in bytes. It holds 100,000 snapshots. */
 const AGES_BYTES_MAX = 4 * 1024 * 1024;
+const NAME = /\/ages\/(\d+)-/;
 
 /** At `time`, by the clock of the mark `number`, a leader had applied no entry after `last`. */
 export interface CaughtUp {
@@ -87,13 +88,18 @@ export class SnapshotAges {
 
   async #read(): Promise<void> {
     const { name, record } = await readLatest(this.#host.store, this.#prefix);
-    this.#number = Number.parseInt(name.slice(this.#prefix.length), 10) || 0;
+    this.#number = agesNumberOf([name]);
     for (const [key, age] of Object.entries(record?.["ages"] ?? {}))
       if (typeof age === "number") this.#born.set(key, this.#clock.now() - age);
     const { number, last, time }: Partial<CaughtUp> = record?.["caughtUp"] ?? {};
     if (typeof number === "number" && typeof last === "number" && typeof time === "number")
       this.former = { number, last, time };
   }
+}
+
+/** Returns the highest number of a record of ages among the names of one history, or 0. */
+export function agesNumberOf(names: readonly string[]): number {
+  return names.reduce((highest, name) => Math.max(highest, Number(NAME.exec(name)?.[1] ?? 0)), 0);
 }
 
 /** Returns the {@link CaughtUp.time} that a history has recorded last, or 0. */

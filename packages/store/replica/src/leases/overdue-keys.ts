@@ -25,8 +25,8 @@ export interface OverdueKeysDeps {
 /** A key is overdue this long after its deadline, in ms. The leader usually deletes it sooner. */
 const OVERDUE_MS: Millis = 500;
 /**
- * A node reports a time that is this much before the one up to which it deletes keys, in ms. So the
- * retry of a transaction does not fail on the keys that have become overdue in between.
+ * A transaction rejects a key only this long after it became overdue, in ms. Otherwise each retry
+ * could fail on keys that became overdue since the last one.
  */
 const RETRY_MARGIN_MS: Millis = 400;
 

@@ -42,7 +42,7 @@ export class Appender {
     if (this.#waiting.length === 0) return;
     const { core } = this.#deps;
     const { clusterVersion } = core.status().membership;
-    // Batches use the formats of that level, so they follow the entry that raises the version.
+    // Batches use the formats of `OLDEST_LEVEL`, so they follow the entry that raises the version.
     if (core.isLeader && clusterVersion < OLDEST_LEVEL) return;
     const needsTime = core.isLeader && clusterVersion >= SEVENTH_LEVEL;
     const time = needsTime ? this.#now() : undefined;

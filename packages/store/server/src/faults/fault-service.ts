@@ -144,10 +144,7 @@ export class FaultService {
   }
 }
 
-/**
- * Shifts `Date.now` of this process, which the log and the deadlines of calls use. Everything else
- * uses the monotonic clock, which no setting of the wall clock changes.
- */
+/** Shifts `Date.now` of this process. The monotonic clock does not change. */
 class WallClockOffset {
   readonly #systemNow = Date.now;
 
