@@ -93,7 +93,7 @@ async function knownMembers(
     return { members: await admin.members(call), isConfirmed: true };
   } catch {
     // This list needs no quorum, but the login before it may be slow.
-    return admin.members({ timeoutMs, serializable: true }).then(
+    return await admin.members({ timeoutMs, serializable: true }).then(
       (members) => ({ members, isConfirmed: false }),
       () => undefined,
     );
