@@ -36,6 +36,15 @@ test("threads and processes get different ports, although nothing listens on the
   expect(new Set((one.stdout + other.stdout).match(/\d+/g)).size).toBe(40);
 });
 
+test("the first port is above those that fetch rejects", async () => {
+  const command = [process.execPath, "--input-type=module", "-e", CHOOSE];
+  await using program = new Subprocess({ command });
+
+  await program.prints(/\n/);
+
+  expect(Number.parseInt(program.stdout, 10)).toBeGreaterThan(10_080);
+});
+
 test("one thread can hold hundreds of ports", async () => {
   const ports = (await Promise.all([freePorts(100), freePorts(100)])).flat();
   await releasePorts(ports);

@@ -5,10 +5,11 @@ import { createServer, type Server } from "node:net";
 import { codeOf } from "@holdfast/base";
 
 /**
- * Below the ephemeral ports (Linux: from 32768), which could take a port before its
- * node starts.
+ * Below the ephemeral ports (Linux: from 32768), which could take a port before its node starts.
+ * Above 10080, the highest port that `fetch` rejects
+ * (https://fetch.spec.whatwg.org/#port-blocking).
  */
-const FIRST_PORT = 10_000;
+const FIRST_PORT = 10_100;
 const PAIRS_OF_PORTS = 11_000;
 
 const reservations = new Map<number, Server>();
