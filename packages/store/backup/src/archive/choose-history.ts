@@ -120,7 +120,7 @@ function hasOutlived(source: History, history: History): boolean {
   const { rivals, agesNumber, ranAt } = source.activity;
   if (rivals.includes(history.id)) return true;
   if (agesNumber > (history.origin?.sourceAgesNumber ?? agesNumber)) return true;
-  // An origin of 0.6.0 lacks that number. Dates need the clocks of both clusters to agree.
+  // Version 0.6.0 stores no such number. Timestamps work only if both clusters' clocks agree.
   const latest = [source.newest, ...source.all("hashes", "drills")];
   return ranAt > history.beganAt || latest.some((each) => (each?.time ?? 0) > history.beganAt);
 }

@@ -25,7 +25,7 @@ export interface Origin {
 export interface Activity {
   /** The histories that began with its data, and to which its leader has objected. */
   readonly rivals: readonly string[];
-  /** The number of its last record of ages. A leader writes one at least every five minutes. */
+  /** The number of its last ages record. A leader writes one at least every five minutes. */
   readonly agesNumber: number;
   /** When its leader last ran, by that record, in ms since 1970; 0 if unknown. */
   readonly ranAt: number;

@@ -97,7 +97,7 @@ export class SnapshotAges {
   }
 }
 
-/** Returns the highest number of a record of ages among the names of one history, or 0. */
+/** Returns the highest number of an ages record among the names of one history, or 0. */
 export function agesNumberOf(names: readonly string[]): number {
   return names.reduce((highest, name) => Math.max(highest, Number(NAME.exec(name)?.[1] ?? 0)), 0);
 }
