@@ -39,6 +39,8 @@ test.for(["this version", FORMER.version])(
       await store.put("origin", "rehearsal");
     }
 
+    const [original, copy] = await readHistories(openBackupStore(target));
+    expect(copy?.origin?.sourceAgesNumbers).toEqual({ [`${original?.id}`]: expect.any(Number) });
     const rejection = { stderr: expect.stringContaining("CLUSTER_NOT_CHOSEN") };
     await expect.poll(() => production.restore(), PATIENT).toMatchObject(rejection);
 

@@ -44,6 +44,8 @@ const CONFIRM_MS_MAX = 5_000;
 export const CHECK_MS_MIN = 3_000;
 const CHECK_MS_MAX = 300_000;
 const CHECK_MS_PER_OBJECT = 10;
+/** An origin lists only this many of the latest source histories, so that it fits into a record. */
+const SOURCES_MAX = 32;
 
 /** One reading of the wall clock. */
 interface WallReading {
@@ -368,10 +370,13 @@ export class ArchiveWriter {
     const sources = [...earlier, ...others].filter((one) => isSource(one, follows ?? restoredFrom));
     // A snapshot file names only its cluster, which may have several histories. A history that this
     // one follows may still get a late record from a former leader.
-    const numbers = follows === undefined ? sources.map((one) => one.activity.agesNumber) : [];
-    const sourceAgesNumber = numbers.length > 0 ? Math.max(...numbers) : undefined;
+    const numbers = sources.map(({ id: source, activity }) => [source, activity.agesNumber]);
+    const hasNumbers = follows === undefined && numbers.length > 0;
+    const sourceAgesNumbers = hasNumbers
+      ? Object.fromEntries(numbers.slice(-SOURCES_MAX))
+      : undefined;
     const time = this.#host.wallTime();
-    const origin = { clusterName, time, restoredFrom, sourceAgesNumber, restoreId, follows };
+    const origin = { clusterName, time, restoredFrom, sourceAgesNumbers, restoreId, follows };
     await announceSuccessor(store, id, sources);
     await writeRecord(store, originName(id), origin);
     if (isRecovered) {

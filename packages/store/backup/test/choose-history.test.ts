@@ -12,7 +12,10 @@ function written(id: string, from: number, to: number, origin: Partial<Origin> =
 }
 
 const FIRST = written("a.0", 0, 10);
-const RESTORED = written("b.0", 11, 20, { restoredFrom: "a.0", sourceAgesNumber: 7 });
+const RESTORED = written("b.0", 11, 20, {
+  restoredFrom: "a.0",
+  sourceAgesNumbers: { "a.12345678": 5_000, "a.0": 7 },
+});
 const idle = (activity: Activity) =>
   new History(FIRST.id, FIRST.objects, FIRST.origin, [], activity);
 const WENT_BACK = written("a.12345678", 11, 20);

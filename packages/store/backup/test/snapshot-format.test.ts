@@ -18,7 +18,7 @@ import { HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archi
 
 /** One line for each object: its name, and its content in hexadecimal digits. */
 const GOLDEN = "golden/backup-1.txt";
-const ORIGIN: Required<Omit<Origin, "restoreId" | "sourceAgesNumber">> = {
+const ORIGIN: Required<Omit<Origin, "restoreId" | "sourceAgesNumbers">> = {
   clusterName: "c",
   time: 1,
   restoredFrom: "12.0",
@@ -57,7 +57,7 @@ test("the objects of a backup never change", async () => {
 test("the origin of a first-start restore never changes", async () => {
   const { store } = await TestArchive.create();
 
-  const origin = { ...ORIGIN, restoreId: "1f", sourceAgesNumber: 7 };
+  const origin = { ...ORIGIN, restoreId: "1f", sourceAgesNumbers: { "12.0": 7 } };
   await writeRecord(store, originName(HISTORY), origin);
 
   expect((await readHistories(store))[0]?.origin).toEqual(origin);

@@ -119,7 +119,8 @@ export function isSource({ id, cluster }: History, from: string | undefined): bo
 function hasOutlived(source: History, history: History): boolean {
   const { rivals, agesNumber, ranAt } = source.activity;
   if (rivals.includes(history.id)) return true;
-  if (agesNumber > (history.origin?.sourceAgesNumber ?? agesNumber)) return true;
+  const numberAtStart = history.origin?.sourceAgesNumbers?.[source.id];
+  if (typeof numberAtStart === "number" && agesNumber > numberAtStart) return true;
   // Version 0.6.0 stores no such number. Timestamps work only if both clusters' clocks agree.
   const latest = [source.newest, ...source.all("hashes", "drills")];
   return ranAt > history.beganAt || latest.some((each) => (each?.time ?? 0) > history.beganAt);

@@ -10,8 +10,8 @@ export interface Origin {
   readonly time: number;
   /** The id of the history or cluster from which the cluster was restored. */
   readonly restoredFrom?: string | undefined;
-  /** The {@link Activity.agesNumber} of that history when this one began. */
-  readonly sourceAgesNumber?: number | undefined;
+  /** The {@link Activity.agesNumber} of each source history when this one began, by its id. */
+  readonly sourceAgesNumbers?: Readonly<Record<string, unknown>> | undefined;
   /** Identifies the arguments of that restore, if it had `--first-start`. */
   readonly restoreId?: string | undefined;
   /**

@@ -110,14 +110,14 @@ async function listWhole(store: BackupStore, prefix: string): Promise<readonly s
 async function readOrigin(store: BackupStore, id: string): Promise<Origin | undefined> {
   const name = originName(id);
   try {
-    const { clusterName, time, restoredFrom, sourceAgesNumber, restoreId, follows } =
+    const { clusterName, time, restoredFrom, sourceAgesNumbers, restoreId, follows } =
       await decodeRecord(name, store.read(name));
     if (typeof clusterName !== "string" || typeof time !== "number") return undefined;
     return {
       clusterName,
       time,
       ...(typeof restoredFrom === "string" && { restoredFrom }),
-      ...(typeof sourceAgesNumber === "number" && { sourceAgesNumber }),
+      ...(typeof sourceAgesNumbers === "object" && { sourceAgesNumbers: { ...sourceAgesNumbers } }),
       ...(typeof restoreId === "string" && { restoreId }),
       ...(typeof follows === "string" && { follows }),
     };
