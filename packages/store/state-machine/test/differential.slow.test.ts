@@ -339,6 +339,22 @@ test.each([
   120_000,
 );
 
+test("an expiry of feature level 6 in an entry with a time leaves the same clock after a replay", () => {
+  const limits = { revisionDeletionsMax: 1, partDeletions: 1 };
+  const pair = new Pair({ inlineBytesMax: 0, earlierBytesMax: 0, ...limits });
+  pair.perform({ kind: "wait", ms: 0 });
+  pair.perform({ kind: "unchecked", operation: { ...put("a", "1"), ttlSeconds: 1 } });
+  pair.perform({ kind: "wait", ms: 1010 });
+
+  pair.perform({
+    kind: "unchecked",
+    operation: { kind: "expire-keys", timeMs: 0, offsetMs: 5, term: 1 },
+  });
+
+  pair.compareEverything();
+  expect(pair.store.machine.deadlines.clock).toEqual(pair.other.machine.deadlines.clock);
+});
+
 test("the results are also the same with operations on many keys and a low limit of deletions", async () => {
   const next = {
     kind: "batch",

@@ -106,7 +106,7 @@ export function isPending(store: NaiveState, id: bigint): boolean {
 export function expireKeys(store: NaiveState, timeMs: number, term: number): OperationResult {
   if (term !== TERM)
     return { kind: "failed", revision: store.revision, failure: { reason: "expiry-overtaken" } };
-  const nowMs = Math.max(store.clockMs ?? 0, timeMs);
+  const nowMs = Math.max(store.clockMs ?? 0, store.isEntryDated ? 0 : timeMs);
   store.clockMs = nowMs;
   const state = store.stateAt(store.revision);
   const keys = [...new Set(Array.from(state.values(), ({ lease }) => lease))]

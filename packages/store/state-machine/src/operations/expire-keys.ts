@@ -13,7 +13,9 @@ export const EXPIRE_KEYS: OperationRules<"expire-keys"> = {
     // The clock of a former leader may be ahead of the one that dates puts now.
     if (term !== entry.term) return writer.failed({ reason: "expiry-overtaken" });
     const { deadlines } = writer.leases;
-    deadlines.advance({ timeMs, offsetMs });
+    // The cluster version may rise after the proposal. Then only the entry sets the clock, because
+    // the replay of a partly durable entry sets it again, but skips this operation.
+    if (!deadlines.isEntryDated) deadlines.advance({ timeMs, offsetMs });
     const due: Attachment[] = [];
     let bytes = 0;
     yield* deadlines.takeDue((next) => {
