@@ -110,6 +110,7 @@ const SDK_LAYERS = [
   ["core/leases"],
   ["core/transactions"],
   ["core/locks", "core/collections"],
+  ["core/queues"],
   ["core"],
   ["node"],
   ["grpc"],

@@ -48,6 +48,7 @@ export class MemoryMachine {
   }
 
   read(asked: ReturnType<typeof decodeQueries>): readonly RangeOutcome[] {
+    if ("of" in asked) throw new Error("tests of queues need a node");
     const queries = "kind" in asked ? asked.keys.map(fromByteString).map(pointQuery) : asked;
     const { point, layout } = this.#machine;
     return queries.map((query) => this.#run(rangeSteps(query, point, layout)));

@@ -4,6 +4,7 @@ import type { SessionClient } from "./connection/session-client.ts";
 import { ClientLeases } from "./leases/client-leases.ts";
 import { Holders } from "./locks/holders.ts";
 import type { QueueWatch } from "./locks/queue-watch.ts";
+import { ClientWorkers } from "./queues/client-workers.ts";
 import { ClientWatches, type Watching } from "./watches/client-watches.ts";
 
 export interface HoldfastOptions extends ConnectionOptions {
@@ -19,6 +20,7 @@ export class ClientResources {
   readonly watches: ClientWatches;
   readonly leases: ClientLeases;
   readonly holders: Holders = new Holders();
+  readonly workers: ClientWorkers = new ClientWorkers();
   readonly queueWatches: Map<string, QueueWatch> = new Map();
   readonly #session: SessionClient;
   readonly #nodes: StatusSource;
@@ -37,11 +39,14 @@ export class ClientResources {
     };
   }
 
-  /** Tells the lock functions to stop. Returns a promise of their end, unless there are none. */
-  stopFunctions(): Promise<void> | undefined {
-    const ended = this.holders.stop();
+  /**
+   * Tells the lock functions to stop, and closes the workers. Returns a promise of their end,
+   * unless there are none.
+   */
+  stopFunctions(): Promise<unknown> | undefined {
+    const ends = [this.holders.stop(), this.workers.close(this.connection.limits.closeMs)];
     this.watches.failInHolders();
-    return ended;
+    return ends.some((end) => end !== undefined) ? Promise.all(ends) : undefined;
   }
 
   async close(): Promise<void> {

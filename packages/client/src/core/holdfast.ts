@@ -277,7 +277,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * If `withLock` or `lead` functions are running, it first fires their signals, fails their
    * watches, and waits for these functions, for up to `limits.closeMs`. Calls keep working
    * meanwhile. The lock of a function that takes longer expires with its lease. Inside such a
-   * function, `close` resolves without waiting.
+   * function, `close` resolves without waiting. It closes the workers with the same limit.
    *
    * It then stops all watches and mirrors, and releases the other locks and leaderships after their
    * `lost` signals. Other leases expire. Pending and later calls fail with `CLOSED`. This step

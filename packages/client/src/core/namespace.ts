@@ -22,6 +22,8 @@ import {
   type PutOptions,
   RANGE_FIELDS,
   type RangeOptions,
+  READ_FIELDS,
+  type ReadOptions,
 } from "./calls/call-options.ts";
 import { Entry } from "./calls/entry.ts";
 import {
@@ -31,6 +33,7 @@ import {
   spanOf,
   toBytes,
   toKey,
+  toKeyRange,
   toListedRange,
   toNamespacePrefix,
 } from "./calls/key-selector.ts";
@@ -98,6 +101,8 @@ import {
   runAsLeader,
   runWithLock,
 } from "./locks/run-with-claim.ts";
+import { Queue } from "./queue.ts";
+import { listQueues, type QueueStatus } from "./queues/queue-status.ts";
 import { Transaction } from "./transaction.ts";
 import {
   runTransaction,
@@ -403,6 +408,29 @@ export class Namespace {
   }
 
   /**
+   * Returns a job queue. A Standard Schema, if given, validates each payload when it is added and
+   * before it runs.
+   */
+  queue<Input = unknown, Output = Input>(
+    name: string,
+    schema?: StandardSchemaV1<Input, Output>,
+  ): Queue<Input, Output, Namespace> {
+    const home = { keys: this.#keys, over: (keys: PrefixedKeys) => this.#over(keys) };
+    return new Queue(home, this.#resources, name, schema);
+  }
+
+  /** Lists the queues in use, by name. `names` selects them like keys; by default, all. */
+  queues(
+    names: KeySelector = { from: "" },
+    options: ReadOptions = {},
+  ): AsyncGenerator<QueueStatus, void> {
+    checkFields("the queues options", options, READ_FIELDS);
+    const { connection, prefix, prefixText } = this.#keys;
+    const range = toKeyRange(names);
+    return listQueues(connection, prefix?.range(range) ?? range, prefixText.length, options);
+  }
+
+  /**
    * Grants a lease and renews it until it is revoked or the client is closed.
    *
    * ```ts
@@ -565,7 +593,7 @@ export class Namespace {
     // A lock that another client holds around this call would block it too.
     const enclosing = connection.functions.enclosing().flatMap((running) => running.fences);
     const isHeld = [...fences, ...enclosing].some((fence) =>
-      fence.holds(connection.clusterId, this.#wholeName(name)),
+      fence.lock?.holds(connection.clusterId, this.#wholeName(name)),
     );
     if (options.isTry !== true && isHeld)
       throw invalidArgument(

@@ -41,6 +41,8 @@ import {
 } from "./collections/handles.ts";
 import { type CollectionOptions, RecordFormat } from "./collections/record-format.ts";
 import { TransactionCollection } from "./collections/transaction-collection.ts";
+import { JobFormat } from "./queues/job-format.ts";
+import { QUEUE_HANDLES, type QueueHandle, TransactionQueue } from "./queues/transaction-queue.ts";
 import type { Attempt } from "./transactions/attempt.ts";
 
 const RANGE_FIELDS = { limit: SELECTION_FIELDS.limit, order: SELECTION_FIELDS.order };
@@ -160,6 +162,29 @@ export class Transaction {
     if (existing?.format !== undefined && (schema ?? options) === undefined)
       return this.#including(existing).#collectionOf(existing.format);
     return this.#collectionOf(new RecordFormat(prefix as string, schema, options));
+  }
+
+  /**
+   * Returns an existing queue of the same client as a part of this transaction.
+   *
+   * ```ts
+   * await client.transaction((tx) => {
+   *   tx.add("credit/7", -1, { min: 0 });
+   *   tx.queue(sms).add({ text: "hi" });
+   * });
+   * ```
+   */
+  queue<Input>(queue: QueueHandle<Input>): TransactionQueue<Input>;
+  /** Returns the queue with this name as a part of this transaction. */
+  queue<Input = unknown>(
+    name: string,
+    schema?: StandardSchemaV1<Input, unknown>,
+  ): TransactionQueue<Input>;
+  queue(name: string | object, schema?: StandardSchemaV1): TransactionQueue<unknown> {
+    const existing = schema === undefined ? QUEUE_HANDLES.get(name as object) : undefined;
+    if (existing !== undefined) this.#attempt.include(existing.keys);
+    const format = existing?.format ?? new JobFormat(name as string, schema, this.#prefix);
+    return new TransactionQueue(() => this.#running, format);
   }
 
   #collectionOf(format: RecordFormat<unknown, unknown>): TransactionCollection<unknown> {

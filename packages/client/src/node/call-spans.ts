@@ -1,6 +1,7 @@
 import {
   type Attributes,
   context,
+  ROOT_CONTEXT,
   type Span,
   SpanKind,
   SpanStatusCode,
@@ -49,7 +50,46 @@ export function callTracer({ keyspace, address }: SpanTarget): CallTracer {
         }
       });
     },
+    parent() {
+      const span = trace.getActiveSpan()?.spanContext();
+      if (span === undefined || !trace.isSpanContextValid(span)) return undefined;
+      return `00-${span.traceId}-${span.spanId}-0${span.traceFlags & TraceFlags.SAMPLED}`;
+    },
+    resume,
   };
+}
+
+/** Follows OpenTelemetry's semantic conventions for messaging. */
+async function resume(
+  traceParent: string,
+  { queue, id }: { readonly queue: string; readonly id: string },
+  handle: () => unknown,
+): Promise<unknown> {
+  const [, traceId = "", spanId = "", flags = "0"] = traceParent.split("-");
+  const producer = { traceId, spanId, traceFlags: Number.parseInt(flags, 16), isRemote: true };
+  if (!trace.isSpanContextValid(producer)) return handle();
+  const attributes = {
+    "messaging.system": "holdfast",
+    "messaging.operation.name": "process",
+    "messaging.operation.type": "process",
+    "messaging.destination.name": queue,
+    "messaging.message.id": id,
+  };
+  const parent = trace.setSpanContext(ROOT_CONTEXT, producer);
+  const tracer = trace.getTracer("@holdfast/client");
+  const span = tracer.startSpan(
+    `process ${queue}`,
+    { kind: SpanKind.CONSUMER, attributes },
+    parent,
+  );
+  try {
+    return await context.with(trace.setSpan(parent, span), handle);
+  } catch (failure) {
+    noteFailure(span, failure);
+    throw failure;
+  } finally {
+    span.end();
+  }
 }
 
 function serverAttributes(address: string | undefined): Attributes {

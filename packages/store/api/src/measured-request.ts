@@ -92,7 +92,7 @@ function firstKeyIn(
   use: "written" | "read",
 ): Uint8Array | undefined {
   if (operation.kind === "range") return use === "read" ? operation.query.key : undefined;
-  if (operation.kind !== "txn") return operation.key;
+  if (operation.kind !== "txn") return "queue" in operation ? operation.queue : operation.key;
   let key = use === "read" ? operation.compares[0]?.key : undefined;
   for (const inner of operation.success) key ??= firstKeyIn(inner, use);
   for (const inner of operation.failure) key ??= firstKeyIn(inner, use);

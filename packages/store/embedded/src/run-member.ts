@@ -9,7 +9,7 @@ import { runStandaloneNode, type StandaloneNode } from "@holdfast/server/standal
 
 import { memberCalls } from "./member-calls.ts";
 import { directoryOf, type FromMember, type MemberPlan, type ToMember } from "./messages.ts";
-import { OWNER, ServedStreams } from "./served-streams.ts";
+import { ServedStreams } from "./served-streams.ts";
 
 /** The member drops further lines while the application has not read this many. */
 const UNREAD_LINES_MAX = 10_000;
@@ -119,11 +119,10 @@ async function becomeReady(node: Node, isLone: boolean, run: Run): Promise<void>
     await pause(pauseMs, run);
   }
   run.waitsFor("it is deleting expired keys");
-  const { replica, lease } = node.services;
-  const context = { timeoutMs: REVOKE_MS, requireLeader: false, identity: OWNER };
-  // Their holder had this directory, so it has exited. If a revocation fails, the lease expires.
+  const { replica } = node.services;
+  // Their holder had this directory, so it has exited. If this fails, the lease expires later.
   const orphans = isLone ? replica.leases.all().filter(isLocalClaimId) : [];
-  await Promise.allSettled(orphans.map((id) => lease.revoke(id, context)));
+  await Promise.allSettled(orphans.map((id) => replica.leases.expire(id, REVOKE_MS)));
   await Promise.all(node.replicas.all.map((open) => open.replica.removeExpired()));
   run.waitsFor(undefined);
 }

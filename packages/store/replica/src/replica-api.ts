@@ -132,6 +132,8 @@ export interface ReplicaLeases {
    * exist.
    */
   remainingMs(id: bigint, call: ReplicaCall): Promise<Millis | undefined>;
+  /** Ends a lease as if it had expired, so that its jobs count a crash. Only for the leader. */
+  expire(id: bigint, timeoutMs: Millis): Promise<unknown>;
   /**
    * The time to add to a put with a TTL; `undefined` from feature level 7 on (decision 76).
    *

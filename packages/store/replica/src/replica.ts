@@ -253,6 +253,7 @@ export class Replica implements ReplicaApi {
     renew: (id, call) => this.#serving()?.leases.renewals.renew(id, call) ?? this.#notServing(),
     remainingMs: (id, call) =>
       this.#serving()?.leases.timeToLive.remainingMs(id, call) ?? this.#notServing(),
+    expire: (id, timeoutMs) => this.#serving()?.leases.expire(id, timeoutMs) ?? this.#notServing(),
     putTime: () => this.#serving()?.leases.putDates.putTime(),
     overdueMs: () => this.#serving()?.leases.overdue.reportedMs ?? 0,
     ttlOffsetMs: () => this.#serving()?.leases.ttlClock.offsetMs() ?? 0,

@@ -181,6 +181,7 @@ export class SingleReplica implements ReplicaApi {
   /** Leases never expire in this replica. */
   readonly leases: ReplicaLeases = {
     find: (id) => this.#machine.leases.find(id),
+    expire: () => Promise.reject(new Error("only an embedded member ends leases this way")),
     putTime: () => undefined,
     overdueMs: () => 0,
     ttlOffsetMs: () => 0,

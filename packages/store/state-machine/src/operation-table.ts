@@ -1,5 +1,5 @@
 import type { AlarmKind, ApplyFailure, Operation } from "@holdfast/protocol/commands";
-import type { Access, Read } from "./auth/access.ts";
+import { type Access, type Read, rangeOfKey } from "./auth/access.ts";
 import { isClaim } from "./leases/claims.ts";
 import type { OperationRules } from "./operation-rules.ts";
 import { ALARM } from "./operations/alarm.ts";
@@ -8,11 +8,14 @@ import { COMPACT } from "./operations/compact.ts";
 import { DELETE_RANGE } from "./operations/delete-range.ts";
 import { EXPIRE_DUE } from "./operations/expire-due.ts";
 import { EXPIRE_KEYS } from "./operations/expire-keys.ts";
+import { JOB_ADD } from "./operations/job-add.ts";
+import { JOB_CLAIM } from "./operations/job-claim.ts";
 import { LEASE_CHECKPOINT } from "./operations/lease-checkpoint.ts";
 import { LEASE_GRANT } from "./operations/lease-grant.ts";
 import { LEASE_RENEW } from "./operations/lease-renew.ts";
 import { LEASE_REVOKE } from "./operations/lease-revoke.ts";
 import { PUT } from "./operations/put.ts";
+import { QUEUE } from "./operations/queue.ts";
 import { RAISE_REVISION } from "./operations/raise-revision.ts";
 import { SESSION_EXPIRE } from "./operations/session-expire.ts";
 import { SESSION_OPEN } from "./operations/session-open.ts";
@@ -37,6 +40,9 @@ const RULES: { readonly [Kind in Operation["kind"]]: OperationRules<Kind> } = {
   "set-limits": SET_LIMITS,
   "expire-keys": EXPIRE_KEYS,
   "expire-due": EXPIRE_DUE,
+  "job-add": JOB_ADD,
+  "job-claim": JOB_CLAIM,
+  queue: QUEUE,
 };
 
 export function rulesOf({ kind }: Operation): OperationRules<Operation["kind"]> {
@@ -47,7 +53,8 @@ export function rulesOf({ kind }: Operation): OperationRules<Operation["kind"]> 
 export function needsNoUser(
   request: Operation | Extract<Read, { readonly kind: string }>,
 ): boolean {
-  if (request.kind === "keys" || request.kind === "lease-keys") return false;
+  if (request.kind === "keys" || request.kind === "lease-keys" || request.kind === "queue-query")
+    return false;
   return rulesOf(request).needsNoUser(request);
 }
 
@@ -66,7 +73,11 @@ export function accessOf(request: Operation | Read): Access {
   } else if (request.kind === "keys") {
     for (const key of request.keys) access.reads.push({ from: key, to: `${key}\0` });
   } else if (request.kind === "lease-keys") access.readLeases.push(...request.ids);
-  else rulesOf(request).access(request, access);
+  else if (request.kind === "queue-query") {
+    const range = request.of === "queues" ? keyRange(request) : rangeOfKey(request.key);
+    access.reads.push(range);
+    if (request.of === "claims") access.writes.push(range);
+  } else rulesOf(request).access(request, access);
   return access;
 }
 

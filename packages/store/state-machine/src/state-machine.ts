@@ -41,6 +41,8 @@ import { LeaseTable } from "./leases/lease-table.ts";
 import { LimitsTable } from "./limits/limits-table.ts";
 import type { ApplyContext } from "./operation-rules.ts";
 import { rulesOf } from "./operation-table.ts";
+import { jobRowKeys } from "./queues/job-row-keys.ts";
+import { QueueTable } from "./queues/queue-table.ts";
 import type { StatePoint } from "./read/state-point.ts";
 import { decodeMeta, encodeMeta, FRESH_STATE, type StateMeta } from "./rows/meta-row.ts";
 import { RowEncoder } from "./rows/row-encoder.ts";
@@ -73,6 +75,7 @@ export class StateMachine {
   #meta: StateMeta = FRESH_STATE;
   #entry: ApplyContext["entry"] = { index: 0, term: 0 };
   #leases: LeaseTable;
+  #queues: QueueTable;
   #alarms: AlarmTable;
   #auth: AuthTable;
   #revision: RevisionWriter;
@@ -98,6 +101,7 @@ export class StateMachine {
     this.keyIndex = new KeyIndex(this.#rows, this.layout, limits);
     this.#limits = new LimitsTable(this.#rows, this.layout, options.heldBytesMax);
     this.#leases = new LeaseTable(this.#rows, this.layout, this.#limits);
+    this.#queues = this.#queueTable();
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
     this.#revision = this.#revisionWriter();
@@ -152,7 +156,9 @@ export class StateMachine {
    * have shrunk.
    */
   get grownBytes(): number {
-    return this.#revision.writtenBytes - this.#collection.removedBytes;
+    return (
+      this.#revision.writtenBytes + this.#queues.rows.grownBytes - this.#collection.removedBytes
+    );
   }
 
   counts(): StoreCounts {
@@ -175,6 +181,15 @@ export class StateMachine {
 
   get deadlines(): Pick<DeadlineIndex, "clock" | "nextMs" | "deadlineMs"> {
     return this.#leases.deadlines;
+  }
+
+  get queues(): Pick<QueueTable, "count" | "items" | "itemsMax" | "nextMs"> {
+    return this.#queues;
+  }
+
+  /** No key, delay or claim is due before this time on the TTL clock; infinite if none waits. */
+  get nextDueMs(): number {
+    return Math.min(this.#leases.deadlines.nextMs, this.#queues.nextMs);
   }
 
   get alarms(): Pick<AlarmTable, "all" | "automatic" | "count" | "rejection"> {
@@ -230,6 +245,8 @@ export class StateMachine {
     this.#leases = new LeaseTable(this.#rows, this.layout, this.#limits);
     const grown = (): void => this.checkMemory();
     yield* this.#leases.load(grown);
+    this.#queues = this.#queueTable();
+    yield* this.#queues.load();
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     yield* this.#alarms.load();
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
@@ -286,10 +303,11 @@ export class StateMachine {
   }
 
   /** The rows that a batch reads first. */
-  rowKeysOf({ keys }: PreparedBatch): readonly ByteString[] {
+  rowKeysOf({ keys, batch }: PreparedBatch): readonly ByteString[] {
     return keys
       .filter((key) => !this.keyIndex.isLoaded(key))
-      .map((key) => currentKey(this.layout, key));
+      .map((key) => currentKey(this.layout, key))
+      .concat(batch.operations.flatMap((operation) => jobRowKeys(operation, this.#queues)));
   }
 
   /**
@@ -533,7 +551,13 @@ export class StateMachine {
   }
 
   #publish(): void {
-    this.#publication.publish(this.#meta, this.#revision.changes, this.#auth.takeChanged());
+    const workers = this.#queues.write();
+    this.#publication.publish(
+      this.#meta,
+      this.#revision.changes,
+      this.#auth.takeChanged(),
+      workers,
+    );
   }
 
   #endRevisions(): void {
@@ -556,12 +580,17 @@ export class StateMachine {
     return new SessionBatch(session, batch.nonce, this.#rows, this.layout);
   }
 
+  #queueTable(): QueueTable {
+    return new QueueTable(this.#rows, this.layout, this.#limits, this.#leases.deadlines);
+  }
+
   #revisionWriter(): RevisionWriter {
     const { revision, compactRevision } = this.#meta;
     const start = { layout: this.layout, leases: this.#leases, keyIndex: this.keyIndex, revision };
     return new RevisionWriter(this.#rows, {
       ...this.#options,
       ...start,
+      queues: this.#queues,
       limits: this.#limits,
       compactRevision,
     });

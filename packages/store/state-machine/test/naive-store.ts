@@ -326,6 +326,7 @@ class Trial {
   }
 
   #do(operation: TxnBranchOperation): TxnResult["responses"][number] {
+    if ("queue" in operation) throw new Error("this model has no queues");
     switch (operation.kind) {
       case "put":
         if (operation.isAppend) return this.#append(operation);

@@ -54,7 +54,7 @@ export interface ClientLimits {
    * is back.
    */
   readonly outageMs: number;
-  /** How long `close` waits for the functions of `withLock` and `lead`, in ms. */
+  /** How long `close` waits for the functions of `withLock` and `lead`, and for jobs, in ms. */
   readonly closeMs: number;
 }
 

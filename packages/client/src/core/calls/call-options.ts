@@ -97,7 +97,7 @@ export const CALL_FIELDS: Fields<CallOptions> = {
   timeoutMs: TIMEOUT,
   priority: oneOf("critical", "normal", "background"),
 };
-const READ_FIELDS: Fields<ReadOptions> = { serializable: BOOLEAN, ...CALL_FIELDS };
+export const READ_FIELDS: Fields<ReadOptions> = { serializable: BOOLEAN, ...CALL_FIELDS };
 export const GET_FIELDS: Fields<GetOptions> = { revision: COUNT, ...READ_FIELDS };
 export const RANGE_FIELDS: Fields<RangeOptions> = { ...SELECTION_FIELDS, ...READ_FIELDS };
 export const PUT_FIELDS: Fields<PutOptions> = {

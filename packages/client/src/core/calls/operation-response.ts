@@ -5,7 +5,6 @@ import {
   describeFailure,
   type OperationResult,
   type PutResult,
-  type RangeOperationResult,
   type TxnResult,
 } from "@holdfast/protocol/commands";
 import type { Millis, Revision } from "@holdfast/protocol/runtime";
@@ -197,9 +196,7 @@ function fromTxn({ revision, succeeded, responses }: TxnResult): TxnResponse {
   return { kind: "txn", revision, succeeded, answers: responses.map(fromBranch) };
 }
 
-function fromBranch(
-  response: PutResult | DeleteRangeResult | RangeOperationResult | TxnResult,
-): TxnBranchResponse {
+function fromBranch(response: TxnResult["responses"][number]): TxnBranchResponse {
   switch (response.kind) {
     case "put":
       if (response.key !== undefined) return appendResponse(response);
@@ -210,6 +207,8 @@ function fromBranch(
       return rangeResponse(response.range);
     case "txn":
       return fromTxn(response);
+    default:
+      throw resultError(response, "key operation");
   }
 }
 
@@ -272,6 +271,10 @@ const REJECTIONS = {
     "LEASE_EXISTS",
     "the lease already exists; choose another ID, or omit the option",
   ),
+  "claim-lost": rejected(
+    "LEASE_LOST",
+    "the job's claim was lost: it has timed out, or its worker's lease has ended, so the job may run again",
+  ),
   "no-space": rejected(
     "NO_SPACE",
     "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes for a keyspace); run holdfast status to see which limit was reached",
@@ -288,6 +291,7 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
       return detailsOf(readRejectedError(failure));
     case "future-revision":
       return detailsOf(readRejectedError({ reason: failure.reason }));
+    case "too-many-queues":
     case "too-many-leases": {
       const message = plainMessage(describeFailure(failure).message);
       return { code: "OVERLOADED", message, outcome: "not-applied", retryable: true };

@@ -2,6 +2,7 @@ import {
   formatOf,
   type Operation,
   type PointQuery,
+  type QueueQuery,
   type RangeQuery,
 } from "@holdfast/protocol/commands";
 import { compareBytes, fromByteString } from "@holdfast/protocol/runtime";
@@ -35,8 +36,9 @@ export function permissionDenied(
   return new RequestError({ ...rejected("PERMISSION_DENIED", message), cause });
 }
 
-export function rangesOfQuery(query: PointQuery | RangeQuery): readonly KeyRange[] {
-  return [typeof query === "string" ? single(fromByteString(query)) : query];
+export function rangesOfQuery(query: PointQuery | RangeQuery | QueueQuery): readonly KeyRange[] {
+  if (typeof query === "string") return [single(fromByteString(query))];
+  return ["rangeEnd" in query ? query : single(query.key)];
 }
 
 export function rangesOfOperation(operation: Operation): readonly KeyRange[] {

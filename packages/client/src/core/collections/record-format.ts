@@ -13,7 +13,7 @@ import {
 } from "../calls/key-selector.ts";
 import { isData } from "../keys/claim-key.ts";
 import { InvalidValueError } from "./invalid-value-error.ts";
-import { type Update, ValueCodec } from "./value-codec.ts";
+import { isSchema, type Update, ValueCodec } from "./value-codec.ts";
 
 export interface CollectionOptions {
   /**
@@ -58,8 +58,7 @@ export class RecordFormat<Input, Output> {
     schema: StandardSchemaV1<Input, Output> | undefined,
     options: CollectionOptions = {},
   ) {
-    const isSchema = schema === undefined || typeof schema?.["~standard"]?.validate === "function";
-    if (typeof prefix !== "string" || !isSchema)
+    if (typeof prefix !== "string" || !isSchema(schema))
       throw invalidArgument(
         "a collection requires a string prefix and an optional Standard Schema, such as a zod or valibot schema",
       );

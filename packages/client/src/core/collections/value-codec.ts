@@ -24,6 +24,11 @@ const NO_RESULT = "the function must return the new value; use delete to remove 
 const CONFLICTING_FIELDS =
   "the stored fields that the schema does not return conflict with the new value; use a loose schema, such as z.looseObject, or replace the value with put";
 
+/** Also true for none. */
+export function isSchema(schema: StandardSchemaV1 | undefined): boolean {
+  return schema === undefined || typeof schema?.["~standard"]?.validate === "function";
+}
+
 /** Translates between the values of a collection and stored JSON. Keys include the prefix. */
 export class ValueCodec<Input, Output> {
   readonly #schema: StandardSchemaV1<Input, Output> | undefined;
@@ -67,7 +72,7 @@ export class ValueCodec<Input, Output> {
   }
 
   /** @throws InvalidValueError */
-  async decode(entry: Entry): Promise<Output> {
+  async decode(entry: Pick<Entry, "key" | "value">): Promise<Output> {
     const text = exactText(entry.value);
     if (text !== undefined) return valid(entry.key, "the stored value", await this.#parse(text));
     const message = "it is not UTF-8, as JSON must be";

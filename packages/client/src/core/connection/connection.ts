@@ -2,6 +2,8 @@ import type {
   Operation,
   OperationResult,
   PointQuery,
+  QueueQuery,
+  QueueQueryResult,
   RangeQuery,
 } from "@holdfast/protocol/commands";
 import type { EventLoop, Priority } from "@holdfast/protocol/runtime";
@@ -31,6 +33,14 @@ export interface CallTracer {
     operation: string,
     call: (traceParent: string | undefined) => Promise<Result>,
   ): Promise<Result> | undefined;
+  /** The caller's span in W3C `traceparent` format, for a job to carry. */
+  parent(): string | undefined;
+  /** Runs a job's handler in a span that continues the trace of its producer. */
+  resume(
+    traceParent: string,
+    job: { readonly queue: string; readonly id: string },
+    handle: () => unknown,
+  ): unknown;
 }
 
 export interface ConnectionOptions {
@@ -89,7 +99,7 @@ export class Connection {
   readonly #priority: Priority;
   /** The constraints for calls without options. */
   readonly #defaultTerms: CallConstraints;
-  readonly #tracer: CallTracer | undefined;
+  readonly tracer: CallTracer | undefined;
   readonly #closed = new AbortController();
 
   constructor(session: SessionClient, nodes: StatusSource, options: ConnectionOptions) {
@@ -102,7 +112,7 @@ export class Connection {
     this.timeoutMs = options.timeoutMs;
     this.#priority = options.priority ?? "normal";
     this.#defaultTerms = this.#terms({});
-    this.#tracer = options.tracer;
+    this.tracer = options.tracer;
     this.deps = session.deps;
     this.reads = new ReadBalancer(session, options.zone ?? "");
   }
@@ -148,7 +158,7 @@ export class Connection {
   ): Promise<Result> {
     const terms = this.#terms(options);
     return (
-      this.#tracer?.trace(name, (traceParent) =>
+      this.tracer?.trace(name, (traceParent) =>
         this.#session.write(operation, { ...terms, traceParent }, toResult),
       ) ?? this.#session.write(operation, terms, toResult)
     );
@@ -176,7 +186,7 @@ export class Connection {
 
   /** Runs a call that consists of other calls in a span of its own. */
   traced<Result>(name: string, call: () => Promise<Result>): Promise<Result> {
-    return this.#tracer?.trace(name, call) ?? call();
+    return this.tracer?.trace(name, call) ?? call();
   }
 
   read<Result>(
@@ -188,13 +198,25 @@ export class Connection {
     const terms = this.#terms(options);
     const name = typeof query === "string" || query.rangeEnd.length === 0 ? "get" : "range";
     return (
-      this.#tracer?.trace(name, (traceParent) =>
+      this.tracer?.trace(name, (traceParent) =>
         reads.read(query, { ...terms, traceParent }, toResult),
       ) ?? reads.read(query, terms, toResult)
     );
   }
 
-  /** For lease renewals, which outlive the trace of their grant, and so have no spans. */
+  readQueue<Query extends QueueQuery>(
+    query: Query,
+    options: ReadOptions,
+  ): Promise<QueueQueryResult<Query["of"]>> {
+    const serializable = options.serializable === true;
+    const terms = this.#terms(options);
+    const needsQuorum = terms.needsQuorum === true && !serializable;
+    return this.#session.readQueue(query, { ...terms, serializable, needsQuorum });
+  }
+
+  /**
+   * For lease renewals and workers, which outlive the trace of their start, and so have no spans.
+   */
   writeUntraced(operation: Operation, options: CallOptions): Promise<OperationResult> {
     return this.#session.write(operation, this.#terms(options), same);
   }

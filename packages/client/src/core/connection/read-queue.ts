@@ -1,11 +1,20 @@
-import { encodeQueries, type PointQuery, type RangeQuery } from "@holdfast/protocol/commands";
+import {
+  encodeQueries,
+  encodeQueueQuery,
+  type PointQuery,
+  type QueueQuery,
+  type QueueQueryResult,
+  type RangeQuery,
+} from "@holdfast/protocol/commands";
 import { type Millis, RenewedMap, RenewedSet } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../base/client-limits.ts";
 import { overloadedError, type RequestError } from "../base/request-error.ts";
 import { Call } from "../calls/call.ts";
 import type { ReadResponse } from "../calls/operation-response.ts";
 
-export class ReadCall extends Call<"read", PointQuery | RangeQuery, ReadResponse> {
+type Query = PointQuery | RangeQuery | QueueQuery;
+
+export class ReadCall extends Call<"read", Query, ReadResponse | QueueQueryResult> {
   /** Set while the call is in flight. */
   group: ReadGroup | undefined;
 }
@@ -19,6 +28,8 @@ export class ReadGroup {
   readonly bytes: Uint8Array;
   readonly calls: readonly ReadCall[];
   readonly serializable: boolean;
+  /** Set if the only call reads a queue. */
+  readonly queueQuery: QueueQuery | undefined;
   /** The number of calls that are not settled yet. */
   openCallCount: number;
   /** The group was sent on the current connection and has no reply yet. */
@@ -32,8 +43,21 @@ export class ReadGroup {
     this.readId = readId;
     this.calls = calls;
     this.serializable = serializable;
-    this.bytes = encodeQueries(calls.map((call) => call.request));
+    const queries = calls.map((call) => call.request);
+    this.queueQuery = isQueueQuery(queries[0]) ? queries[0] : undefined;
+    this.bytes = this.queueQuery
+      ? encodeQueueQuery(this.queueQuery)
+      : encodeQueries(queries as readonly (PointQuery | RangeQuery)[]);
     this.openCallCount = calls.length;
+  }
+
+  /** Whether the node holds the reply until a worker has jobs. That is no stall, and no load. */
+  get isLongPoll(): boolean {
+    return this.queueQuery?.of === "claims";
+  }
+
+  get expectsReply(): boolean {
+    return this.awaitsReply && !this.isLongPoll;
   }
 }
 
@@ -45,6 +69,7 @@ export class ReadQueue {
   readonly #waiting = {
     linearizable: new RenewedSet<ReadCall>(),
     serializable: new RenewedSet<ReadCall>(),
+    queue: new RenewedSet<ReadCall>(),
   };
   readonly #groups = new RenewedMap<number, ReadGroup>();
   #nextReadId = 1;
@@ -58,7 +83,8 @@ export class ReadQueue {
   }
 
   get waitingCount(): number {
-    return this.#waiting.linearizable.size + this.#waiting.serializable.size;
+    const { linearizable, serializable, queue } = this.#waiting;
+    return linearizable.size + serializable.size + queue.size;
   }
 
   /** Queues a call, or returns the reason for rejecting it. */
@@ -99,6 +125,15 @@ export class ReadQueue {
     return calls.length === 0 ? undefined : this.#launch(calls, kind === "serializable");
   }
 
+  /** Puts each read of a queue into a group of its own. They do not wait for the window. */
+  takeQueueReads(): readonly ReadGroup[] {
+    return Array.from(this.#waiting.queue, (call) => {
+      this.#waiting.queue.delete(call);
+      this.#waitingBytes -= call.bytes;
+      return this.#launch([call], call.terms.serializable === true);
+    });
+  }
+
   /** Groups in flight, oldest first. */
   groups(): Iterable<ReadGroup> {
     return this.#groups.values();
@@ -111,8 +146,7 @@ export class ReadQueue {
   /** Removes a group. The caller settles its calls. */
   remove(group: ReadGroup): void {
     if (!this.#groups.delete(group.readId)) return;
-    this.#inFlight -= group.openCallCount;
-    this.#inFlightBytes -= group.bytes.length;
+    if (!group.isLongPoll) this.#count(-group.openCallCount, -group.bytes.length);
     for (const call of group.calls) call.group = undefined;
   }
 
@@ -136,7 +170,7 @@ export class ReadQueue {
     }
     call.group = undefined;
     group.openCallCount -= 1;
-    this.#inFlight -= 1;
+    if (!group.isLongPoll) this.#count(-1, 0);
     if (group.openCallCount === 0) this.remove(group);
   }
 
@@ -147,9 +181,16 @@ export class ReadQueue {
     }
     yield* this.#waiting.linearizable;
     yield* this.#waiting.serializable;
+    yield* this.#waiting.queue;
+  }
+
+  #count(calls: number, bytes: number): void {
+    this.#inFlight += calls;
+    this.#inFlightBytes += bytes;
   }
 
   #waitingOf(call: ReadCall): RenewedSet<ReadCall> {
+    if (isQueueQuery(call.request)) return this.#waiting.queue;
     return call.terms.serializable === true
       ? this.#waiting.serializable
       : this.#waiting.linearizable;
@@ -159,9 +200,12 @@ export class ReadQueue {
     const group = new ReadGroup(this.#nextReadId, calls, serializable);
     this.#nextReadId += 1;
     this.#groups.set(group.readId, group);
-    this.#inFlight += calls.length;
-    this.#inFlightBytes += group.bytes.length;
+    if (!group.isLongPoll) this.#count(calls.length, group.bytes.length);
     for (const call of calls) call.group = group;
     return group;
   }
+}
+
+function isQueueQuery(query: Query | undefined): query is QueueQuery {
+  return typeof query === "object" && "of" in query;
 }

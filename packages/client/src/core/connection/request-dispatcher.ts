@@ -1,8 +1,11 @@
 import {
+  decodeQueueResult,
   decodeRangeResults,
   decodeResults,
   isReadRejection,
   type OperationResult,
+  type QueueQueryResult,
+  type RangeOutcome,
 } from "@holdfast/protocol/commands";
 import { continuousOf, emptyBytes, type Revision } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../base/client-limits.ts";
@@ -133,7 +136,7 @@ export class RequestDispatcher {
   /** Whether a request was sent and the node has not replied. */
   get awaitsReply(): boolean {
     for (const batch of this.#writes.batches()) if (batch.awaitsReply) return true;
-    for (const group of this.#reads.groups()) if (group.awaitsReply) return true;
+    for (const group of this.#reads.groups()) if (group.expectsReply) return true;
     return false;
   }
 
@@ -206,7 +209,8 @@ export class RequestDispatcher {
 
   #firstDeadline(): number {
     let first = Number.POSITIVE_INFINITY;
-    for (const { calls } of [...this.#writes.batches(), ...this.#reads.groups()]) {
+    const groups = [...this.#reads.groups()].filter((group) => !group.isLongPoll);
+    for (const { calls } of [...this.#writes.batches(), ...groups]) {
       for (const { settled, deadline } of calls) if (!settled) first = Math.min(first, deadline);
     }
     return first;
@@ -232,6 +236,11 @@ export class RequestDispatcher {
       if (batch === undefined && group === undefined) break;
       this.#sendTogether(batch, group);
     }
+    if (this.#reads.waitingCount > 0) this.#sendOtherReads();
+  }
+
+  #sendOtherReads(): void {
+    for (const group of this.#reads.takeQueueReads()) this.#sendFrame(undefined, group);
     while (this.#reads.waitingCount > 0 && this.#hasRoom(0)) {
       const group = this.#reads.take("serializable");
       if (group === undefined) break;
@@ -271,7 +280,7 @@ export class RequestDispatcher {
     if (this.#allowedBytes >= this.#limits.inFlightBytesMax) return true;
     let sent = 0;
     for (const batch of this.#writes.batches()) if (batch.awaitsReply) sent += batch.bytes.length;
-    for (const group of this.#reads.groups()) if (group.awaitsReply) sent += group.bytes.length;
+    for (const group of this.#reads.groups()) if (group.expectsReply) sent += group.bytes.length;
     return sent === 0 || sent + bytes <= this.#allowedBytes;
   }
 
@@ -300,7 +309,7 @@ export class RequestDispatcher {
       commandTraces: tracesOf(batch),
       queryTraces: tracesOf(group),
     });
-    this.#stall.sent();
+    if (group?.isLongPoll !== true) this.#stall.sent();
   }
 
   /**
@@ -386,7 +395,9 @@ export class RequestDispatcher {
   #settleReads(reply: ReadResultsReply): void {
     const group = this.#reads.find(reply.readId);
     if (group === undefined) return;
-    const results = decodeExactly(() => decodeRangeResults(reply.results), group.calls.length);
+    const decode = (): readonly (RangeOutcome | QueueQueryResult)[] =>
+      group.queueQuery ? [decodeQueueResult(reply.results)] : decodeRangeResults(reply.results);
+    const results = decodeExactly(decode, group.calls.length);
     if (results instanceof RequestError) {
       this.#failGroup(group, detailsOf(results));
       this.#sendMore();
@@ -394,7 +405,7 @@ export class RequestDispatcher {
     }
     this.#reads.remove(group);
     this.#allowedBytes += group.bytes.length / 2;
-    this.#link.responded(group.sentAt, group.serializable);
+    if (!group.isLongPoll) this.#link.responded(group.sentAt, group.serializable);
     if (!group.serializable) this.#quorumResponded();
     // The node may have read its state at any time since the request was sent.
     const stateAgeMs =
@@ -406,12 +417,12 @@ export class RequestDispatcher {
     let position = 0;
     for (const result of results) {
       const call = group.calls[position++];
-      if (isReadRejection(result)) {
-        call?.fail(readRejectedError(result));
-        continue;
+      if ("of" in result) call?.answer(result);
+      else if (isReadRejection(result)) call?.fail(readRejectedError(result));
+      else {
+        this.#saw(result);
+        call?.answer(isCurrent ? result : { ...result, stateAgeMs, overdueMs });
       }
-      this.#saw(result);
-      call?.answer(isCurrent ? result : { ...result, stateAgeMs, overdueMs });
     }
     this.#resultsReceived();
   }

@@ -4,6 +4,8 @@ import {
   operationBytes,
   type PointQuery,
   pointQuery,
+  type QueueQuery,
+  type QueueQueryResult,
   type RangeQuery,
 } from "@holdfast/protocol/commands";
 import {
@@ -297,6 +299,24 @@ export class SessionClient {
     const keyBytes =
       typeof query === "string" ? query.length : query.key.length + query.rangeEnd.length;
     const bytes = keyBytes + QUERY_OVERHEAD_BYTES;
+    return this.#read(query, bytes, terms, toResult as (response: unknown) => Result);
+  }
+
+  /** Like {@link read}, for queues. */
+  readQueue<Query extends QueueQuery>(
+    query: Query,
+    terms: CallConstraints,
+  ): Promise<QueueQueryResult<Query["of"]>> {
+    const bytes = query.key.length + QUERY_OVERHEAD_BYTES;
+    return this.#read(query, bytes, terms, (result) => result as QueueQueryResult<Query["of"]>);
+  }
+
+  #read<Result>(
+    query: ReadCall["request"],
+    bytes: number,
+    terms: CallConstraints,
+    toResult: (response: unknown) => Result,
+  ): Promise<Result> {
     const call = new ReadCall("read", query, this.#start(bytes, terms), toResult);
     if (this.#admit(call)) this.#enqueue(call, this.#reads.add(call));
     return call.promise as Promise<Result>;

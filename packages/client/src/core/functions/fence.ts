@@ -1,5 +1,6 @@
 import type {
   Compare,
+  JobClaimOperation,
   Operation,
   OperationResult,
   TxnBranchOperation,
@@ -10,6 +11,7 @@ import { invalidArgument, RequestError, rejected } from "../base/request-error.t
 import { textOf } from "../calls/entry.ts";
 import type { KeyPrefix } from "../calls/key-prefix.ts";
 import { contains, spanOf } from "../calls/key-selector.ts";
+import { failureError } from "../calls/operation-response.ts";
 import { type Comparison, revisionCheck, toCompares } from "../calls/operations.ts";
 import type { KnownRevision } from "./known-revision.ts";
 
@@ -39,8 +41,25 @@ export function guardOf({ key, revision, lease }: Omit<FencedClaim, "known">): C
   return { key: Uint8Array.from(key), createRevision: revision, lease: lease.id };
 }
 
-/** Makes the cluster reject writes once a claim is lost (decision 77). */
-export class Fence {
+/** Makes the cluster reject writes once the claim of a lock or a job is lost (decision 77). */
+export interface Fence {
+  readonly lost: AbortSignal;
+  /** The reason of {@link lost}, if it has fired. */
+  readonly loss: RequestError | undefined;
+  /** A write takes effect only if these match, and if the checks succeed. */
+  readonly compares: readonly Compare[];
+  readonly checks: readonly JobClaimOperation[];
+  /** This fence, if it belongs to a lock or a leadership. */
+  readonly lock: LockFence | undefined;
+  /** Fires {@link lost} if the lease's timer is overdue. */
+  checkTime(): void;
+  lose(reason: RequestError): void;
+  noteWrite(operation: Operation, sent: Promise<unknown>): void;
+}
+
+export class LockFence implements Fence {
+  readonly checks: readonly never[] = [];
+  readonly lock: LockFence = this;
   /** Fires when the claim is lost, or that of the `store` through which it was acquired. */
   readonly lost: AbortSignal;
   readonly claim: FencedClaim;
@@ -66,6 +85,18 @@ export class Fence {
     this.compares = toCompares({ ...guardOf(claim), key: this.key });
     this.lost =
       outer === undefined ? claim.lease.lost : linkSignals(outer.lost, claim.lease.lost).signal;
+  }
+
+  get loss(): RequestError | undefined {
+    return this.lost.reason;
+  }
+
+  checkTime(): void {
+    this.claim.lease.checkTime();
+  }
+
+  lose(reason: RequestError): void {
+    this.claim.lease.lose(reason.message);
   }
 
   /**
@@ -96,9 +127,10 @@ function attachesTo(lease: bigint, operation: Operation | TxnBranchOperation): b
   return [...operation.success, ...operation.failure].some((inner) => attachesTo(lease, inner));
 }
 
-/** Returns each fence once, with the newest claim last. */
+/** Returns each fence once: those of jobs first, and that of the newest lock last. */
 export function allFences(...lists: (readonly Fence[])[]): readonly Fence[] {
-  return [...new Set(lists.flat())].sort((a, b) => a.claim.revision - b.claim.revision);
+  const order = ({ lock }: Fence): number => lock?.claim.revision ?? 0;
+  return [...new Set(lists.flat())].sort((a, b) => order(a) - order(b));
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` if the operation could delete the key of a claim */
@@ -109,10 +141,12 @@ export function checkDeletions(
   if (operation.kind === "txn")
     for (const inner of [...operation.success, ...operation.failure]) checkDeletions(fences, inner);
   if (operation.kind !== "delete-range") return;
-  const own = fences.find(
-    ({ key, isSpared }) =>
-      !(isSpared && operation.sparesClaims) && contains(spanOf(operation), toByteString(key)),
-  );
+  const own = fences
+    .flatMap(({ lock }) => lock ?? [])
+    .find(
+      ({ key, isSpared }) =>
+        !(isSpared && operation.sparesClaims) && contains(spanOf(operation), toByteString(key)),
+    );
   if (own === undefined) return;
   throw invalidArgument(
     `this would delete ${JSON.stringify(textOf(own.key))}, the key of the enclosing lock or election; return from the function to release it, and below cluster version 7 keep its name outside the ranges that you delete`,
@@ -130,20 +164,41 @@ export async function writeFenced(
   operation: Operation,
   send: (guarded: Operation) => Promise<OperationResult>,
 ): Promise<OperationResult> {
-  const { claim, key } = fences.at(-1) as Fence;
-  const { lease, known } = claim;
   const compares = fences.flatMap((fence) => fence.compares);
-  const sendGuarded = (success: readonly TxnBranchOperation[]): Promise<OperationResult> => {
+  const sendGuarded = async (writes: readonly TxnBranchOperation[]): Promise<OperationResult> => {
+    const loss = lossOf(fences);
+    if (loss !== undefined) throw fencedError(loss);
+    const jobs = fences.filter(({ checks }) => checks.length > 0);
+    const success = [...writes, ...jobs.flatMap(({ checks }) => checks)];
     const sent = send({ kind: "txn", compares, success, failure: [] });
     for (const fence of fences) fence.noteWrite(operation, sent);
-    return sent;
+    const result = await sent;
+    if (result.kind !== "failed" || result.failure.reason !== "claim-lost") return result;
+    const error = failureError(result.failure);
+    // The result does not say which of several claims is lost.
+    if (jobs.length === 1) jobs[0]?.lose(error);
+    throw fencedError(error);
   };
   checkDeletions(fences, operation);
+  const lock = fences.at(-1)?.lock;
+  if (lock !== undefined) return writeLocked(lock, operation as TxnBranchOperation, sendGuarded);
+  const result = await sendGuarded([operation as TxnBranchOperation]);
+  return result.kind === "txn" ? (result.responses[0] as OperationResult) : result;
+}
+
+export function lossOf(fences: readonly Fence[]): RequestError | undefined {
+  return fences.find((fence) => fence.loss !== undefined)?.loss;
+}
+
+/** Also detects a recovery, after which a lock's key may exist although its holder has lost it. */
+async function writeLocked(
+  { claim: { lease, known }, key }: LockFence,
+  operation: TxnBranchOperation,
+  sendGuarded: (writes: readonly TxnBranchOperation[]) => Promise<OperationResult>,
+): Promise<OperationResult> {
   for (let sends = 1; ; sends++) {
-    const lost = fences.find((fence) => fence.lost.aborted)?.lost;
-    if (lost !== undefined) throw fencedError(lost.reason);
     const before = known.beforeRequest();
-    const success = [operation as TxnBranchOperation, revisionCheck(key, before.revision)];
+    const success = [operation, revisionCheck(key, before.revision)];
     const result = await sendGuarded(success);
     if (result.kind === "txn" && result.succeeded) {
       before.continuesTo(result.revision);
@@ -159,7 +214,7 @@ export async function writeFenced(
 }
 
 export function fencedError(cause: RequestError): RequestError {
-  const message = `this write belongs to a function whose lock or leadership is no longer held (${cause.message}); await all writes inside the function, and set ttlSeconds higher than the longest pause. For a write that needs no lock, such as a cleanup, use store.unfenced((keys) => …), and write through keys`;
+  const message = `this write belongs to a function whose lock, leadership or job is no longer held (${cause.message}); await all writes inside the function, and set ttlSeconds higher than the longest pause. For a write that needs no lock, such as a cleanup, use store.unfenced((keys) => …), and write through keys`;
   return new RequestError({ ...rejected("LEASE_LOST", message), cause });
 }
 

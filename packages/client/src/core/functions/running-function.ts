@@ -1,5 +1,5 @@
 import { invalidArgument, RequestError, rejected } from "../base/request-error.ts";
-import { type Fence, fencedError } from "./fence.ts";
+import { type Fence, fencedError, lossOf } from "./fence.ts";
 import type { OuterReads } from "./outer-reads.ts";
 
 export interface ClientIdentity {
@@ -26,7 +26,9 @@ export function isSameClient(one: ClientIdentity, other: ClientIdentity): boolea
 /** A function that has `returned` waits for its commit, or for the release of its lock. */
 export type Phase = "running" | "returned" | "succeeded" | "failed";
 
-/** One run of a `transaction`, `withLock` or `lead` function (decision 77). */
+/**
+ * One run of a `transaction`, `withLock` or `lead` function, or of a job's handler (decision 77).
+ */
 export class RunningFunction {
   readonly connection: ClientIdentity;
   /** The claims that a holder needs, with its own last. Empty for a transaction. */
@@ -75,9 +77,9 @@ export class RunningFunction {
       return this.isTransaction ? uncommitted() : new AbandonedWorkError();
     if (this.#phase !== "running") return undefined;
     if (this.isTransaction) return outsideTransactionError();
-    for (const { claim } of this.fences) claim.lease.checkTime();
-    const lost = this.fences.find((fence) => fence.lost.aborted)?.lost;
-    return lost && fencedError(lost.reason);
+    for (const fence of this.fences) fence.checkTime();
+    const loss = lossOf(this.fences);
+    return loss && fencedError(loss);
   }
 }
 
@@ -127,7 +129,7 @@ function uncommitted(): RequestError {
 /** Unlike after other losses, a new lock does not help: this work can never write again. */
 export class AbandonedWorkError extends RequestError {
   constructor() {
-    const message = `this write comes from work that a withLock or lead function started before it threw, was stopped or lost its lock, so another holder may be running; await all work inside the function. ${IF_SHARED}`;
+    const message = `this write comes from work that a withLock or lead function or a job's handler started before it threw, was stopped or lost its claim, so another holder may be running; await all work inside the function. ${IF_SHARED}`;
     super(rejected("LEASE_LOST", message));
   }
 }

@@ -11,7 +11,14 @@ import type { CallOptions, ReadOptions } from "../calls/call-options.ts";
 import { KeyPrefix } from "../calls/key-prefix.ts";
 import type { ReadResponse } from "../calls/operation-response.ts";
 import { type Connection, callNameOf } from "../connection/connection.ts";
-import { allFences, Fence, type FencedClaim, writeFenced } from "../functions/fence.ts";
+import {
+  allFences,
+  type Fence,
+  type FencedClaim,
+  LockFence,
+  lossOf,
+  writeFenced,
+} from "../functions/fence.ts";
 import {
   firstRejection,
   NO_OWNERS,
@@ -59,7 +66,7 @@ export class PrefixedKeys {
 
   fencedBy(claim: FencedClaim): PrefixedKeys {
     const { connection, prefix, fences } = this;
-    return this.withFences([new Fence(claim, connection, prefix, fences.at(-1))]);
+    return this.withFences([new LockFence(claim, connection, prefix, fences.at(-1))]);
   }
 
   withFences(added: readonly Fence[]): PrefixedKeys {
@@ -93,7 +100,7 @@ export class PrefixedKeys {
   /** Why all of the caller's writes would fail, if a lock or a function has ended. */
   finalRejection(): RequestError | undefined {
     const { fences, others } = this.pinned().#owners;
-    return fences.find(({ lost }) => lost.aborted)?.lost.reason ?? firstRejection(others);
+    return lossOf(fences) ?? firstRejection(others);
   }
 
   /** @throws RequestError `INVALID_ARGUMENT` inside a transaction function */

@@ -2,7 +2,7 @@ import type { Cancel } from "@holdfast/protocol/runtime";
 import { linkSignals, onAbort } from "../base/abort-signals.ts";
 import { closedError, hasCode, isTemporary, RequestError } from "../base/request-error.ts";
 import { Backoff } from "../connection/backoff.ts";
-import type { Fence } from "../functions/fence.ts";
+import type { LockFence } from "../functions/fence.ts";
 import { AbandonedWorkError, RunningFunction } from "../functions/running-function.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import type { Claim, ClaimOptions, LockOptions } from "./claim.ts";
@@ -121,7 +121,7 @@ async function runWith<Result>(claim: Claim, work: ClaimedWork<Result>): Promise
   const { functions } = connection;
   const { holders } = work;
   const fenced = work.keys.fencedBy(claim);
-  const fence = fenced.fences.at(-1) as Fence;
+  const fence = fenced.fences.at(-1) as LockFence;
   const running = new RunningFunction(connection, fenced.fences);
   const stop = new AbortController();
   const reasons = [fence.lost, work.options.signal, holders.stopped];
@@ -159,7 +159,7 @@ async function runWith<Result>(claim: Claim, work: ClaimedWork<Result>): Promise
 async function beforeRelease(
   work: ClaimedWork<unknown>,
   claim: Claim,
-  fence: Fence,
+  fence: LockFence,
 ): Promise<void> {
   // A write that the function has not awaited may still be on its way to the session.
   await work.keys.connection.eventLoop.next();

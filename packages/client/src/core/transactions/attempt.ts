@@ -31,6 +31,7 @@ import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import type { KeyUses } from "./key-users.ts";
 import { OpenCalls } from "./open-calls.ts";
 import { PendingAppend } from "./pending-append.ts";
+import { PendingJobs } from "./pending-jobs.ts";
 import { APPLIED_FIELDS, PendingReads } from "./pending-reads.ts";
 import type { PendingView, PendingWrites } from "./pending-writes.ts";
 import { CachedSnapshot, ReadCache } from "./read-cache.ts";
@@ -55,6 +56,7 @@ export class Attempt {
   readonly view: PendingView | undefined;
   readonly pending: PendingReads | undefined;
   readonly writes: WriteSet = new WriteSet();
+  readonly jobs: PendingJobs = new PendingJobs();
   readonly calls: OpenCalls = new OpenCalls();
   readonly outerReads: OuterReads = new OuterReads(this.writes);
   readonly running: RunningFunction;
@@ -92,7 +94,7 @@ export class Attempt {
   include({ connection, fences }: PrefixedKeys): void {
     if (!isSameClient(connection, this.root.connection))
       throw invalidArgument(
-        "the collection or namespace belongs to another client or keyspace; create it from the client that runs the transaction",
+        "the collection, queue or namespace belongs to another client or keyspace; create it from the client that runs the transaction",
       );
     this.root = this.root.withFences(fences);
   }
@@ -102,6 +104,10 @@ export class Attempt {
     const hasMoved = this.root.connection.lastClusterChange !== this.#clusterChange;
     if (hasMoved && this.outerReads.all.length > 0) return true;
     return (this.snapshot.loss ?? this.pending?.interruption) !== undefined;
+  }
+
+  get hasWrites(): boolean {
+    return !(this.writes.isEmpty && this.jobs.isEmpty);
   }
 
   get hasReadPending(): boolean {
@@ -222,6 +228,7 @@ export class Attempt {
   committed(result: OperationResult): void {
     const responses = result.kind === "txn" ? result.responses : [];
     this.pending?.committed(responses);
+    this.jobs.committed(result);
     if (this.#appends.length === 0) return;
     const appended = responses.filter((one) => one.kind === "put").slice(-this.#appends.length);
     for (const [at, { result: own, prefix }] of this.#appends.entries()) {

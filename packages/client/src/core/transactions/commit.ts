@@ -38,7 +38,7 @@ export async function commit(
   options: CallOptions,
 ): Promise<Validation> {
   const { root, pending, outerReads } = attempt;
-  const writes = isWriting ? attempt.writes.operations() : [];
+  const writes = isWriting ? [...attempt.writes.operations(), ...attempt.jobs.operations()] : [];
   let compares: readonly Compare[] = [];
   try {
     const outer = outerReads.known ?? (await outerReads.fetchStates(readerOf(attempt, options)));

@@ -78,6 +78,7 @@ async function runOnce<Result>(
     attempt.calls.check();
     if (attempt.outOfBounds !== undefined) throw attempt.outOfBounds;
     attempt.hasEnded = true;
+    if (attempt.jobs.hasNewJobs) await attempt.jobs.encode();
     if (attempt.writes.replacedBounds.length > 0) await attempt.checkReplacedBounds();
     return attempt.isVoid ? undefined : { result };
   } catch (error) {
@@ -125,7 +126,7 @@ class TransactionCall {
 
   /** Returns whether the caller may get the run's result or error. */
   async settle(attempt: Attempt, hasReturned: boolean): Promise<boolean> {
-    const isWriting = hasReturned && !attempt.writes.isEmpty;
+    const isWriting = hasReturned && attempt.hasWrites;
     if (!isWriting && !attempt.hasReadPending) {
       // Without writes, the transaction took effect at the revision of its reads.
       if (attempt.outerReads.all.length === 0) return true;

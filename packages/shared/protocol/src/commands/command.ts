@@ -7,6 +7,8 @@ import { COMPACT, type CompactOperation } from "./operations/compact.ts";
 import type { DeleteRangeOperation, DeleteRangeResult } from "./operations/delete-range.ts";
 import { EXPIRE_DUE, type ExpireDueOperation } from "./operations/expire-due.ts";
 import { EXPIRE_KEYS, type ExpireKeysOperation } from "./operations/expire-keys.ts";
+import type { JobAddOperation, JobAddResult } from "./operations/job-add.ts";
+import type { JobClaimOperation } from "./operations/job-claim.ts";
 import { LEASE_CHECKPOINT, type LeaseCheckpointOperation } from "./operations/lease-checkpoint.ts";
 import { LEASE_GRANT, type LeaseGrantOperation } from "./operations/lease-grant.ts";
 import {
@@ -20,6 +22,7 @@ import {
   type LeaseRevokeResult,
 } from "./operations/lease-revoke.ts";
 import { PUT, type PutOperation, type PutResult } from "./operations/put.ts";
+import type { QueueOperation, QueueResult } from "./operations/queue.ts";
 import { RAISE_REVISION, type RaiseRevisionOperation } from "./operations/raise-revision.ts";
 import type { RangeOperation, RangeOperationResult } from "./operations/range.ts";
 import { SESSION_EXPIRE, type SessionExpireOperation } from "./operations/session-expire.ts";
@@ -51,6 +54,9 @@ export type Operation = { readonly user?: UserName | undefined } & (
   | SetLimitsOperation
   | ExpireKeysOperation
   | ExpireDueOperation
+  | JobAddOperation
+  | JobClaimOperation
+  | QueueOperation
 );
 
 /**
@@ -74,6 +80,9 @@ export type OperationResult =
   | RevisionResult<"set-limits">
   | RevisionResult<"expire-keys">
   | RevisionResult<"expire-due">
+  | JobAddResult
+  | RevisionResult<"job-claim">
+  | QueueResult
   | FailedResult
   | ResponseGoneResult;
 

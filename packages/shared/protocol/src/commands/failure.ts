@@ -95,6 +95,10 @@ export const FAILURE_REASONS = [
    * has been applied, and none will be.
    */
   "sequence-reused",
+  /** The job has ended, timed out, or lost its worker. */
+  "claim-lost",
+  /** The limit of queues and workers is reached. */
+  "too-many-queues",
 ] as const;
 
 /** Why an operation is not permitted, or a change of users and roles is invalid. */

@@ -15,7 +15,12 @@ export {
   wholeNumber,
 } from "./codec/message-codec.ts";
 export { booleanAt, bytesAt, countAt, type Fields, listOf } from "./codec/message-fields.ts";
-export { declaredQueries, decodeQueries, encodeQueries } from "./codec/query-codec.ts";
+export {
+  declaredQueries,
+  decodeQueries,
+  encodeQueries,
+  encodeQueueQuery,
+} from "./codec/query-codec.ts";
 export {
   decodeRangeResults,
   decodeResults,
@@ -55,10 +60,13 @@ export {
 export type { CompactOperation } from "./operations/compact.ts";
 export type { DeleteRangeOperation, DeleteRangeResult } from "./operations/delete-range.ts";
 export type { ExpireKeysOperation } from "./operations/expire-keys.ts";
+export type { JobAddOperation, JobAddResult } from "./operations/job-add.ts";
+export type { ClaimAction, JobClaimOperation } from "./operations/job-claim.ts";
 export type { LeaseCheckpointOperation } from "./operations/lease-checkpoint.ts";
 export type { LeaseRenewOperation } from "./operations/lease-renew.ts";
 export type { LeaseRevokeOperation } from "./operations/lease-revoke.ts";
 export { isPlainPut, type PutOperation, type PutResult } from "./operations/put.ts";
+export type { QueueChange, QueueOperation, QueueResult, WorkerTerms } from "./operations/queue.ts";
 export type { RangeOperation, RangeOperationResult } from "./operations/range.ts";
 export type { SessionEnd, SessionExpireOperation } from "./operations/session-expire.ts";
 export type { SessionOpenOperation } from "./operations/session-open.ts";
@@ -88,6 +96,17 @@ export {
   type SortOrder,
   type SortTarget,
 } from "./query.ts";
+export {
+  type ClaimedJob,
+  type ClaimsQuery,
+  type DeadJobData,
+  decodeQueueResult,
+  encodeQueueResult,
+  type JobData,
+  type QueueQuery,
+  type QueueQueryResult,
+  type QueueSummary,
+} from "./queue-query.ts";
 export {
   compactedRejection,
   describeFailure,
@@ -126,6 +145,17 @@ export {
   REVISION_DELETIONS_MAX,
   SESSION_WINDOW,
 } from "./validate/operation-limits.ts";
+export {
+  ATTEMPTS_MAX,
+  BACKOFF_MS_MAX,
+  isQueueName,
+  JOB_DEFAULTS,
+  JOB_ERROR_BYTES_MAX,
+  JOB_FIELD_BYTES_MAX,
+  JOB_MS_MAX,
+  QUEUE_NAME_BYTES_MAX,
+  WORKER_SLOTS_MAX,
+} from "./validate/queue-limits.ts";
 export {
   type BatchRejection,
   validateBatch,

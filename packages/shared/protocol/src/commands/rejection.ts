@@ -1,6 +1,13 @@
 import { type ByteString, type Revision, toText } from "@holdfast/base";
 import type { ApplyFailure } from "./failure.ts";
 import { AUTH_NAMES_MAX, LEASE_IDS_MAX, PERMISSIONS_MAX } from "./validate/operation-limits.ts";
+import {
+  ATTEMPTS_MAX,
+  JOB_ERROR_BYTES_MAX,
+  JOB_FIELD_BYTES_MAX,
+  QUEUE_NAME_BYTES_MAX,
+  WORKER_SLOTS_MAX,
+} from "./validate/queue-limits.ts";
 
 /** The gRPC status code, as in etcd. */
 export type RejectionCode =
@@ -43,7 +50,12 @@ export type RequestRejectionReason =
   | "reserved-lease-id"
   | "alarm-operation"
   | "auth-operation"
-  | "limits-operation";
+  | "limits-operation"
+  | "queue-name"
+  | "job-field"
+  | "job-time"
+  | "job-claim"
+  | "worker-terms";
 
 /** The requested revision is compacted or does not exist yet. */
 export type ReadRejection =
@@ -87,6 +99,12 @@ const REQUEST_TEXTS: Readonly<Record<RequestRejectionReason, string>> = {
   "alarm-operation": "holdfast: use Maintenance.Alarm to change alarms",
   "auth-operation": "holdfast: use etcdserverpb.Auth to change users and roles",
   "limits-operation": "holdfast: only the leader may change the limits",
+  "queue-name": `holdfast: a queue's name must have 1 to ${QUEUE_NAME_BYTES_MAX} bytes, including the prefix of its namespace`,
+  "job-field": `holdfast: a job's id, group and trace must each have at most ${JOB_FIELD_BYTES_MAX} bytes`,
+  "job-time":
+    "holdfast: a job's delay and the TTL of its id must be whole numbers from 0 to ten years",
+  "job-claim": `holdfast: a claim needs the token of a job that was taken, and its error must have at most ${JOB_ERROR_BYTES_MAX} bytes`,
+  "worker-terms": `holdfast: a worker needs a lease, at most ${WORKER_SLOTS_MAX} slots, 1 to ${ATTEMPTS_MAX} attempts, and a backoff and a timeout of at most ten years`,
   "lease-operation": `holdfast: invalid lease request: the id and the TTL must not be 0, a request may renew at most ${LEASE_IDS_MAX} leases, and only the leader may expire a lease`,
 };
 
@@ -156,6 +174,14 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RejectionCode,
   "lease-full": [
     "RESOURCE_EXHAUSTED",
     "holdfast: the lease has reached its key limit: use another lease",
+  ],
+  "claim-lost": [
+    "ABORTED",
+    "holdfast: the claim is no longer valid: the job has ended or timed out, or its worker's lease has ended",
+  ],
+  "too-many-queues": [
+    "RESOURCE_EXHAUSTED",
+    "holdfast: too many queues and workers in this keyspace: use groups in place of queues, close workers, or give the members more memory",
   ],
   "expiry-overtaken": ["ABORTED", "holdfast: the lease was renewed or the leader changed"],
   "no-space": ["RESOURCE_EXHAUSTED", "etcdserver: mvcc: database space exceeded"],

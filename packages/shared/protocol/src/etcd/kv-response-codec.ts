@@ -64,6 +64,8 @@ function encodeStep(step: TxnResult["responses"][number]): ResponseOp {
       return { response_delete_range: encodeDeleteRange({ revision: step.revision }, step) };
     case "txn":
       return { response_txn: encodeTxn({}, step) };
+    default:
+      throw new TypeError(`etcd's transactions have no ${step.kind}`);
   }
 }
 

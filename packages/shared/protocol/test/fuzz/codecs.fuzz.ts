@@ -10,6 +10,7 @@ import {
   encodeBatch,
   encodePointResultsSteps,
   encodeQueries,
+  encodeQueueQuery,
   encodeRangeResults,
   encodeResults,
   MalformedCommandError,
@@ -90,7 +91,10 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
     rejections,
     examples: [...Object.values(QUERIES), [PAGE.query], ["k", "key", "\0"]].map(encodeQueries),
     read: decodeQueries,
-    write: (queries) => encodeQueries("kind" in queries ? queries.keys : queries),
+    write: (queries) =>
+      "of" in queries
+        ? encodeQueueQuery(queries)
+        : encodeQueries("kind" in queries ? queries.keys : queries),
   }),
   bytesTarget({
     name: "results",

@@ -1,5 +1,6 @@
 import type { Millis, Steps } from "@holdfast/base";
 import {
+  type ClaimsQuery,
   type CompactOperation,
   compactedRejection,
   encodeRangeResultsSteps,
@@ -7,6 +8,8 @@ import {
   type OperationLimits,
   type OperationResult,
   operationBytes,
+  type QueueQuery,
+  type QueueQueryResult,
   type RangeOperation,
   type RangeOutcome,
   type RangeQuery,
@@ -20,6 +23,7 @@ import { isUrgent, type ReadPoint, type ReplicaApi, type ReplicaCall } from "@ho
 import {
   isReadOnlyTxn,
   pointReadsSteps,
+  queueQuerySteps,
   type Read,
   type ResponseBudget,
   type RowLayout,
@@ -32,6 +36,7 @@ import { stepOf } from "../forwarding/forwarded-requests.ts";
 import { userInLog } from "../identity.ts";
 import { type RangeChunk, rangeChunks } from "../range-stream.ts";
 import type { RequestMeter } from "../request-meter.ts";
+import { CLAIMS_WAIT_MS, type ClaimsWait, ClaimWaiters } from "./claim-waiters.ts";
 import { hasTtl, withTime } from "./dated-puts.ts";
 import { sessionBatchOf } from "./session-batch.ts";
 import type {
@@ -57,7 +62,8 @@ interface ExecutorDeps {
 
 /** Reads are linearizable by default. */
 type Context = CallContext & Partial<ReadContext>;
-type ReadRequest = RangeOperation | Parameters<typeof readOnlyTxnSteps>[0] | QueriesRequest;
+type ReadRequest =
+  RangeOperation | Parameters<typeof readOnlyTxnSteps>[0] | QueriesRequest | QueueQuery;
 
 const KEY_WRITES: ReadonlySet<Operation["kind"]> = new Set(["put", "delete-range", "txn"]);
 const EMPTY_WRITE: Operation = { kind: "txn", compares: [], success: [], failure: [] };
@@ -68,9 +74,11 @@ const EMPTY_WRITE: Operation = { kind: "txn", compares: [], success: [], failure
  */
 export class Executor {
   readonly #deps: ExecutorDeps;
+  readonly #claims: ClaimWaiters;
 
   constructor(deps: ExecutorDeps) {
     this.#deps = deps;
+    this.#claims = new ClaimWaiters(deps.replica, deps.calls.clock);
   }
 
   /**
@@ -86,6 +94,8 @@ export class Executor {
         return this.#submit(request, context);
       case "queries":
         return this.#read(request, request.read, context);
+      case "queue-query":
+        return this.#read(request, request, context);
       case "range":
         return validateQuery(request.query) ?? this.#read(request, request.query, context);
       case "renewal":
@@ -118,6 +128,21 @@ export class Executor {
     const step = stepOf(request, context, floor, async () => this.run(request, context));
     if (request.kind === "renewal" || isReadOnlyTxn(request)) return forwarder.idempotent(step);
     return forwarder.atMostOnce(step, calls.deadline(context.timeoutMs) - clock.now());
+  }
+
+  /** Waits until a worker has new claims, and reads their jobs. It holds no slot meanwhile. */
+  takeClaims(
+    query: ClaimsQuery,
+    context: CallContext,
+    waitMs: Millis = CLAIMS_WAIT_MS,
+  ): ClaimsWait {
+    const { clock } = this.#deps.calls;
+    return this.#claims.wait(query.lease, Math.min(waitMs, CLAIMS_WAIT_MS), (serializable) => {
+      // Admission must not take the wait for a queue of requests.
+      const caller = context.caller && { ...context.caller, since: clock.now() };
+      const read = this.#read(query, query, { ...context, caller, serializable });
+      return read as Promise<QueueQueryResult<"claims">>;
+    });
   }
 
   /** Reads a range in chunks. A range that is not sorted by key must fit into one chunk. */
@@ -209,6 +234,11 @@ export class Executor {
     budget.reset();
     if (request.kind === "range") return rangeSteps(request.query, point, layout, budget);
     if (request.kind === "txn") return readOnlyTxnSteps(request, point, layout, budget);
+    if (request.kind === "queue-query") {
+      const nowMs = (): number =>
+        (replica.clusterClock?.latest() ?? 0) + replica.leases.ttlOffsetMs();
+      return queueQuerySteps(request, { layout, budget, nowMs });
+    }
     const status = serializable ? replica.status() : undefined;
     const ageMs = status ? knownAge(status.stateAgeMs + status.stateSuspendedMs) : 0;
     const staleness = { ageMs, overdueMs: serializable ? 0 : replica.leases.overdueMs() };

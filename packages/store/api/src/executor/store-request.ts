@@ -4,6 +4,8 @@ import type {
   CompactOperation,
   Operation,
   OperationResult,
+  QueueQuery,
+  QueueQueryResult,
   RangeOperation,
   RangeOutcome,
   RangeQuery,
@@ -20,6 +22,7 @@ export type StoreRequest =
   | (CompactOperation & { readonly physical?: boolean })
   | BatchRequest
   | QueriesRequest
+  | QueueQuery
   | RenewalRequest
   /** Goes through the log, and changes nothing. */
   | { readonly kind: "empty-write" }
@@ -70,6 +73,7 @@ interface Results {
   compact: Promise<OperationResult | ReadRejection>;
   batch: Promise<readonly OperationResult[]>;
   queries: Promise<QueryResults>;
+  "queue-query": Promise<QueueQueryResult>;
   /** The new TTL in seconds; 0 if the lease does not exist. */
   renewal: Promise<number>;
   "empty-write": Promise<OperationResult>;

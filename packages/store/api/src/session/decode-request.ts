@@ -7,6 +7,7 @@ import {
   decodeQueries,
   type Operation,
   type OperationLimits,
+  type QueueQuery,
   validateBatch,
   validateQuery,
 } from "@holdfast/protocol/commands";
@@ -57,7 +58,7 @@ export function checkedBatch(
 export function checkedQueries(
   bytes: Uint8Array,
   { queriesMax, answerBytesMax }: SessionLimits,
-): QueriesRequest {
+): QueriesRequest | QueueQuery {
   const declared = declaredQueries(bytes);
   if (declared > queriesMax) {
     throw new SessionRejectedError(
@@ -66,6 +67,7 @@ export function checkedQueries(
     );
   }
   const read = decodeQueries(bytes, { queriesMax });
+  if ("of" in read) return read;
   for (const [at, query] of "kind" in read ? [] : read.entries()) {
     const rejection = validateQuery(query);
     if (rejection !== undefined)

@@ -152,6 +152,12 @@ export interface SessionLimits {
    */
   readonly answerBytesMax: number;
   /**
+   * The maximum number of workers that wait for jobs on one stream.
+   *
+   * @default 10000
+   */
+  readonly workersMax: number;
+  /**
    * The maximum number of streams of one node.
    *
    * @default 10000
@@ -179,6 +185,7 @@ export const SESSION_LIMITS: SessionLimits = Object.freeze({
   bytesMax: 16 * 1024 * 1024,
   queriesMax: 1024,
   answerBytesMax: 64 * 1024 * 1024,
+  workersMax: 10_000,
   streamsMax: 10_000,
   tracesMax: 64,
   closeDelayMs: 10_000,

@@ -10,20 +10,23 @@ import {
 import {
   decodeBatchHeader,
   describeFailure,
+  encodeQueueResult,
   encodeRangeResults,
   encodeResults,
   type OperationLimits,
   type OperationResult,
+  type QueueQuery,
   SESSION_ID_BYTES,
   SESSION_WINDOW,
 } from "@holdfast/protocol/commands";
-import { type ReplicaApi, ReplicaStoppedError } from "@holdfast/replica";
+import { OverloadedError, type ReplicaApi, ReplicaStoppedError } from "@holdfast/replica";
 import { accessOf, isNodeSession } from "@holdfast/state-machine";
 import type { ResponseReservation } from "../admission/response-memory-limiter.ts";
 import type { ReplicaCalls } from "../call-context.ts";
 import { degradationLevel } from "../degradation-level.ts";
+import type { ClaimsWait } from "../executor/claim-waiters.ts";
 import type { Executor } from "../executor/executor.ts";
-import type { BatchRequest, QueriesRequest } from "../executor/store-request.ts";
+import type { BatchRequest, QueriesRequest, Staleness } from "../executor/store-request.ts";
 import { type Identity, identityProblem } from "../identity.ts";
 import {
   firstKey,
@@ -85,6 +88,8 @@ interface Part {
 
 const WHOLE_STREAM: Part = { firstSequence: 0, readId: 0 };
 
+const FRESH: Staleness = { ageMs: 0, overdueMs: 0 };
+
 /** A request of which at least one part has no reply yet. */
 interface InFlight {
   readonly bytes: number;
@@ -118,6 +123,8 @@ export class SessionStream {
   #requests = 0;
   #bytes = 0;
   #paused = false;
+  /** These count against no other limit of the stream, and do not delay its end. */
+  readonly #waits = new Set<ClaimsWait>();
   /** The client has ended the stream and closed its session. */
   #hasClientEnded = false;
   /** When the latest batch arrived that went through the log. */
@@ -233,6 +240,7 @@ export class SessionStream {
     if (this.#state === "ended") return;
     this.#state = "ended";
     this.#signal.aborted = true;
+    for (const wait of this.#waits) wait.stop();
     this.#owner.ended(this);
   }
 
@@ -288,6 +296,7 @@ export class SessionStream {
     try {
       const request = checkedQueries(message.queries, this.#deps.limits);
       if (!serializable) this.#checkQuorum();
+      if (request.kind === "queue-query") return this.#readQueue(request, message, inFlight);
       if (!serializable && request.count === 0) return this.#probe(message, inFlight);
       let reservation: ResponseReservation | undefined;
       const context = this.#contextOf(message, message.queryTraces, (kept) => {
@@ -310,6 +319,39 @@ export class SessionStream {
     }
   }
 
+  /** @throws {OverloadedError} */
+  #readQueue(query: QueueQuery, message: SessionRequest, inFlight: InFlight): void {
+    const { executor, limits } = this.#deps;
+    if (query.of === "claims" && this.#waits.size >= limits.workersMax)
+      throw new OverloadedError(
+        `${limits.workersMax} workers of this client already wait for jobs`,
+      );
+    let reservation: ResponseReservation | undefined;
+    const context = this.#contextOf(message, message.queryTraces, (kept) => {
+      reservation = kept;
+    });
+    const wait = query.of === "claims" ? executor.takeClaims(query, context) : undefined;
+    const ended = (failure?: unknown): void => {
+      if (wait === undefined) this.#settle(inFlight);
+      else this.#waits.delete(wait);
+      this.#owner.audit?.([query], [], failure);
+    };
+    (wait?.result ?? executor.run(query, context)).then(
+      (result) => {
+        if (this.#state === "ended") reservation?.release();
+        else this.#sink.readResults(message.readId, encodeQueueResult(result), FRESH, reservation);
+        ended();
+      },
+      (failure: unknown) => {
+        this.#fail({ firstSequence: 0, readId: message.readId }, failure);
+        ended(failure);
+      },
+    );
+    if (wait === undefined) return;
+    this.#waits.add(wait);
+    this.#settle(inFlight);
+  }
+
   /**
    * Responds to a latency probe. It skips admission: a queue would send the clients of a busy
    * leader to followers, which only forward their load.
@@ -318,8 +360,7 @@ export class SessionStream {
     const { replica, calls } = this.#deps;
     replica.barrier({ deadline: calls.deadline(timeoutMs || Number.POSITIVE_INFINITY) }).then(
       () => {
-        if (this.#state !== "ended")
-          this.#sink.readResults(readId, encodeRangeResults([]), { ageMs: 0, overdueMs: 0 });
+        if (this.#state !== "ended") this.#sink.readResults(readId, encodeRangeResults([]), FRESH);
         this.#settle(inFlight);
       },
       (error: unknown) => this.#settleFailed(inFlight, { firstSequence: 0, readId }, error),

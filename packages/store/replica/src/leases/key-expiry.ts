@@ -24,8 +24,9 @@ const PAUSE_MS_MAX: Millis = 10_000;
 
 /**
  * Deletes the keys whose deadline has passed, one batch at a time, while this member leads
- * (decision 60). It also writes an entry once a minute and after a jump of the wall clocks, so that
- * the next leader can continue from its time.
+ * (decision 60). The same operation ends the delays and timeouts of jobs. It also writes an entry
+ * once a minute and after a jump of the wall clocks, so that the next leader can continue from its
+ * time.
  */
 export class KeyExpiry {
   readonly #deps: KeyExpiryDeps;
@@ -69,10 +70,10 @@ export class KeyExpiry {
   }
 
   get #nextMs(): number {
-    const { deadlines, leases } = this.#deps.state.machine;
+    const { deadlines, leases, nextDueMs } = this.#deps.state.machine;
     // The first expiry also protects the legacy shared leases from clients.
     const mustStart = deadlines.clock === undefined && leases.sharedCount > 0;
-    return mustStart ? 0 : deadlines.nextMs;
+    return mustStart ? 0 : nextDueMs;
   }
 
   #step(): Promise<Millis> | Millis | undefined {

@@ -45,11 +45,13 @@ export class MemberLeases {
   readonly #leaderRenewals: LeaderRenewals;
   readonly #context: MemberContext;
   #isStopped = false;
+  readonly #session: MemberLeasesDeps["session"];
   readonly #core: CoreLoop;
   readonly #state: ActiveState;
 
   constructor(deps: MemberLeasesDeps) {
     this.#context = deps;
+    this.#session = deps.session;
     this.#core = deps.core;
     this.#state = deps.state;
     this.#keeper = new LeaseKeeper(deps, deps.core, deps.state, deps.session);
@@ -97,6 +99,14 @@ export class MemberLeases {
     return isDeadline ? this.#expiry.remainingMs(id) : this.#keeper.remainingMs(id);
   }
 
+  /** See {@link import("../replica-api.ts").ReplicaLeases.expire}. */
+  expire(id: bigint, timeoutMs: Millis): Promise<unknown> {
+    const renewedIndex = this.#state.machine.leases.find(id)?.renewedIndex ?? 0;
+    const expiry = { renewedIndex, term: this.#core.term };
+    const deadline = this.#context.clock.now() + timeoutMs;
+    return this.#session.propose({ kind: "lease-revoke", id, expiry }, { deadline });
+  }
+
   /** Waits until the keys whose TTL is over by this member's wall clock are deleted. */
   async untilExpired(): Promise<void> {
     const { clock, wallClock } = this.#context;
@@ -107,7 +117,7 @@ export class MemberLeases {
     // A test that skips exactly a TTL expects the key to be gone, but its deadline was rounded up.
     const dueMs =
       resumeTtlClock(this.#state.machine.deadlines.clock, now).timeMs + DEADLINES.stepMs;
-    const hasDueKeys = (): boolean => this.#state.machine.deadlines.nextMs <= dueMs;
+    const hasDueKeys = (): boolean => this.#state.machine.nextDueMs <= dueMs;
     // The next put would renew the keys of an open lease.
     const isDue = (lease: Lease | undefined): boolean =>
       lease !== undefined &&

@@ -83,10 +83,10 @@ export class TtlClock {
     const last = this.#appended;
     const { timeMs, offsetMs } = resumeTtlClock(last ?? deadlines.clock, wallMs);
     const at = clock.now();
-    // This much time has passed, even if a wall clock is behind. Without keys, the last entry may
-    // be months old, and the monotonic clock would have drifted too far.
-    const hasKeys = deadlines.nextMs !== Number.POSITIVE_INFINITY;
-    const countedMs = hasKeys && last !== undefined ? last.timeMs + at - last.at : 0;
+    // This much time has passed, even if a wall clock is behind. Without deadlines, the last entry
+    // may be months old, and the monotonic clock would have drifted too far.
+    const hasDeadlines = state.machine.nextDueMs !== Number.POSITIVE_INFINITY;
+    const countedMs = hasDeadlines && last !== undefined ? last.timeMs + at - last.at : 0;
     const startMs = Math.max(timeMs, countedMs, reachedMs);
     this.#reading = { term: core.term, at, timeMs: startMs, offsetMs };
   }

@@ -54,7 +54,7 @@ export function isLarge(result: RangeResult | DeleteRangeResult | TxnResult): bo
     if (step.kind === "range") return add(step.range.kvs);
     if (step.kind === "delete-range") return add(step.prevKvs);
     if (step.kind === "txn") return pairs > PAIRS_PER_STEP || step.responses.some(addStep);
-    return add(step.prevKv === undefined ? [] : [step.prevKv]);
+    return add(step.kind !== "put" || step.prevKv === undefined ? [] : [step.prevKv]);
   };
   return "kind" in result ? addStep(result) : add(result.kvs);
 }

@@ -4,7 +4,8 @@ import type { CurrentRecord } from "../rows/current-row.ts";
 import { FRESH_STATE, type StateMeta } from "../rows/meta-row.ts";
 
 /**
- * New revisions, a compaction, or a change of users and roles, that readers can see from now on.
+ * New revisions, a compaction, new claims, or a change of users and roles, that readers can see
+ * from now on.
  */
 export interface PublishedRevisions {
   /** The latest revision. */
@@ -18,6 +19,8 @@ export interface PublishedRevisions {
   readonly events: readonly AppliedEvent[] | undefined;
   /** Whether users may have other permissions than before. */
   readonly isAuthChanged: boolean;
+  /** The leases of the workers that have jobs to take, or have ended. Absent: any may have. */
+  readonly workers?: ReadonlySet<bigint>;
 }
 
 /** Makes written rows visible to readers and reports the new revisions. */
@@ -37,14 +40,20 @@ export class Publication {
     this.#last = meta;
   }
 
-  publish(meta: StateMeta, changes: UnpublishedChanges, isAuthChanged: boolean): void {
+  publish(
+    meta: StateMeta,
+    changes: UnpublishedChanges,
+    isAuthChanged: boolean,
+    workers: ReadonlySet<bigint>,
+  ): void {
     this.#rows.publish();
     const events = changes.take();
     const { revision, compactRevision } = meta;
     const { revision: before, compactRevision: compactedBefore } = this.#last;
-    if (revision === before && compactRevision === compactedBefore && !isAuthChanged) return;
+    const isSame = revision === before && compactRevision === compactedBefore;
+    if (isSame && !isAuthChanged && workers.size === 0) return;
     this.#last = meta;
-    this.#onPublished?.({ revision, compactRevision, events, isAuthChanged });
+    this.#onPublished?.({ revision, compactRevision, events, isAuthChanged, workers });
   }
 }
 

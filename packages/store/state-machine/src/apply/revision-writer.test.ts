@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
 import { LeaseTable } from "../leases/lease-table.ts";
 import { LimitsTable } from "../limits/limits-table.ts";
+import { QueueTable } from "../queues/queue-table.ts";
 import { RevisionWriter } from "./revision-writer.ts";
 
 /** The key `a` exists, and its value is only in a block. */
@@ -17,6 +18,7 @@ function writerWith(loaded: readonly string[]) {
     ...machine.point,
     layout: machine.layout,
     leases,
+    queues: new QueueTable(rows, machine.layout, limits, leases.deadlines),
     limits,
   });
   rows.drive(writer.begin(loaded));

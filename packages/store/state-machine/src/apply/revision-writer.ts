@@ -22,6 +22,7 @@ import type { KeyIndex } from "../key-index/key-index.ts";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import type { LimitsTable } from "../limits/limits-table.ts";
 import { deletionBytes, VALUE_COPIES } from "../limits/revision-memory.ts";
+import type { QueueTable } from "../queues/queue-table.ts";
 import { type CompareOutcome, compareSteps } from "../read/compare-steps.ts";
 import { type FetchedRecords, fetchedRecord, fetchRecords } from "../read/current-rows.ts";
 import { loadPair } from "../read/load-events.ts";
@@ -73,6 +74,7 @@ export interface NewVersion {
 export class RevisionWriter implements RowSource {
   readonly layout: RowLayout;
   readonly leases: LeaseTable;
+  readonly queues: QueueTable;
   readonly keyIndex: KeyIndex;
   readonly openBlock: OpenBlock = new OpenBlock();
   readonly work: WorkMeter = new WorkMeter();
@@ -109,6 +111,7 @@ export class RevisionWriter implements RowSource {
     start: RevisionLimits & {
       readonly layout: RowLayout;
       readonly leases: LeaseTable;
+      readonly queues: QueueTable;
       readonly limits: LimitsTable;
       readonly keyIndex: KeyIndex;
       readonly revision: Revision;
@@ -118,6 +121,7 @@ export class RevisionWriter implements RowSource {
     this.#rows = rows;
     this.#history = new HistoryWriter(rows, start.layout, start.earlierBytesMax);
     this.leases = start.leases;
+    this.queues = start.queues;
     this.keyIndex = start.keyIndex;
     this.budget = new ResultBudget(
       start.resultBytesMax,
@@ -298,6 +302,11 @@ export class RevisionWriter implements RowSource {
     // The second key makes the revision a write with several operations.
     if (this.#sub === 1) this.counts.txns++;
     this.#remove(key, previous, lease);
+  }
+
+  /** Counts rows that an operation has moved or deleted, so that the part ends in time. */
+  countCopied(bytes: number): void {
+    this.#copiedBytes += bytes;
   }
 
   /** Skips the revisions up to `revision`. The running operation must change nothing else. */

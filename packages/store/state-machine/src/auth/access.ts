@@ -1,5 +1,5 @@
 import type { ByteString } from "@holdfast/base";
-import type { RangeQuery, TxnOperation, UserName } from "@holdfast/protocol/commands";
+import type { QueueQuery, RangeQuery, TxnOperation, UserName } from "@holdfast/protocol/commands";
 import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 
 /** What a request reads and writes, and so which permissions its user needs. */
@@ -15,12 +15,13 @@ export interface Access {
   readonly writtenLeases: bigint[];
 }
 
-/** A read of keys, or of the keys that are attached to leases. */
+/** A read of keys, of queues, or of the keys that are attached to leases. */
 export type Read =
   | RangeQuery
   | Pick<RangeQuery, "key" | "rangeEnd">
   | readonly RangeQuery[]
   | TxnOperation
+  | QueueQuery
   | { readonly kind: "keys"; readonly keys: readonly ByteString[] }
   | { readonly kind: "lease-keys"; readonly ids: readonly bigint[] };
 

@@ -3,6 +3,7 @@ import type { RevisionWriter } from "../apply/revision-writer.ts";
 import type { Lease } from "../leases/lease-table.ts";
 import { deletionBytes } from "../limits/revision-memory.ts";
 import { none, type OperationRules } from "../operation-rules.ts";
+import { endWorkers } from "../queues/claims.ts";
 import { type AttachedKeys, attachedPage } from "../rows/lease-row.ts";
 
 /**
@@ -12,9 +13,9 @@ import { type AttachedKeys, attachedPage } from "../rows/lease-row.ts";
 export const UNITS_PER_KEY = 5;
 
 /**
- * Ends a lease and deletes its keys in one revision, in key order. A lease can be too large for
- * that if it is shared, or if the limits have fallen. Nobody can reject its expiry, so each one
- * then deletes a part of the keys (decision 81).
+ * Ends a lease and its workers, and deletes its keys in one revision, in key order. A lease can be
+ * too large for that if it is shared, or if the limits have fallen. Nobody can reject its expiry,
+ * so each one then deletes a part of the keys (decision 81).
  */
 export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
   keys: none,
@@ -40,6 +41,7 @@ export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
       if (left < count) page = yield* attachedPage(writer.layout, id, page);
       yield* deleteKeys(page.keys.slice(0, left), id, writer);
     }
+    yield* endWorkers(writer, id, expiry !== undefined);
     if (isAll) writer.leases.end(id);
     else writer.leases.continueEnd(id);
     return { kind: "lease-revoke", revision: writer.revision, deleted: count };

@@ -4,8 +4,11 @@ import {
   type DeleteRangeOperation,
   type FailedResult,
   isInRange,
+  type JobAddOperation,
+  type JobClaimOperation,
   type PutOperation,
   putsOf,
+  type QueueOperation,
   type RangeOperation,
   type ReadRejection,
   type TxnBranchOperation,
@@ -22,7 +25,10 @@ import { readRange } from "../read/range-steps.ts";
 import { type Revisions, txnRevisionRejection } from "../read/state-point.ts";
 import { keyRange } from "../rows/row-layout.ts";
 import { DELETE_RANGE, deleteRange, spares } from "./delete-range.ts";
+import { addJob, JOB_ADD, jobAddFailure } from "./job-add.ts";
+import { actOnClaim, claimFailure, JOB_CLAIM } from "./job-claim.ts";
 import { additionFailure, copyFailure, PUT, putFailure, readValue, writePut } from "./put.ts";
+import { changeQueue, QUEUE, queueFailure } from "./queue.ts";
 
 /** Both branches count at every depth, as in etcd, because only `apply` chooses one. */
 export const TXN: OperationRules<"txn"> = {
@@ -53,6 +59,9 @@ const BRANCH_NEEDS: { readonly [One in TxnBranchOperation as One["kind"]]: Needs
   "delete-range": DELETE_RANGE,
   range: RANGE,
   txn: TXN,
+  "job-add": JOB_ADD,
+  "job-claim": JOB_CLAIM,
+  queue: QUEUE,
 };
 
 function needsOf({ kind }: TxnBranchOperation): Needs<TxnBranchOperation> {
@@ -71,6 +80,9 @@ interface DecidedTxn {
     | PutOperation
     | DeleteRangeOperation
     | RangeOperation
+    | JobAddOperation
+    | JobClaimOperation
+    | QueueOperation
     | DecidedTxn
   )[];
 }
@@ -80,8 +92,8 @@ type BranchResult = TxnResult["responses"][number];
 /**
  * Applies a transaction as etcd does. It evaluates all comparisons, including those of nested
  * transactions, on the state before the transaction. Then it checks the operations of the chosen
- * branches on that state: all puts, all ranges, the size of copied values, all additions, and the
- * number of deletions. Only then does it write.
+ * branches on that state: all claims, all queues, all puts, all ranges, the size of copied values,
+ * all additions, and the number of deletions. Only then does it write.
  */
 function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult | FailedResult> {
   const decided = yield* decideBranches(txn, writer, new AppendedKeys(writer));
@@ -92,6 +104,10 @@ function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult |
   );
   const attached = new Map<bigint, number>();
   const failure =
+    failureOf(operations, (one) =>
+      one.kind === "job-claim" ? claimFailure(one, writer) : undefined,
+    ) ??
+    failureOf(operations, (one) => roomFailureOf(one, writer)) ??
     failureOf(operations, (one) =>
       one.kind === "put" ? putFailure(one, writer, attached) : undefined,
     ) ??
@@ -173,6 +189,14 @@ function failureOf(
   return undefined;
 }
 
+function roomFailureOf(
+  operation: DecidedOperation,
+  writer: RevisionWriter,
+): ApplyFailure | undefined {
+  if (operation.kind === "queue") return queueFailure(operation, writer);
+  return operation.kind === "job-add" ? jobAddFailure(operation, writer) : undefined;
+}
+
 function rangeFailureOf(operation: DecidedOperation, point: Revisions): ApplyFailure | undefined {
   if (operation.kind !== "range") return undefined;
   const rejection = txnRevisionRejection(operation.query, point);
@@ -225,6 +249,12 @@ function* executeOperation(
       assert(!("kind" in range), "ranges in a transaction are checked before they are read");
       return { kind: "range", range };
     }
+    case "job-add":
+      return yield* addJob(operation, writer);
+    case "job-claim":
+      return yield* actOnClaim(operation, writer);
+    case "queue":
+      return yield* changeQueue(operation, writer);
     case "decided":
       return yield* execute(operation, writer);
   }

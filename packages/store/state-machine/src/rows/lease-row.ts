@@ -159,7 +159,7 @@ export function* attachedPage(
   return { keys, more: isFullScan(scan, rows) };
 }
 
-function idAt(rowKey: ByteString, start: number): bigint {
+export function idAt(rowKey: ByteString, start: number): bigint {
   const half = (at: number): number =>
     (rowKey.charCodeAt(at) << 24) |
     (rowKey.charCodeAt(at + 1) << 16) |
@@ -169,7 +169,7 @@ function idAt(rowKey: ByteString, start: number): bigint {
 }
 
 /** Eight bytes in two's complement, big-endian. */
-function idKey(id: bigint): ByteString {
+export function idKey(id: bigint): ByteString {
   const high = highHalf(id);
   const low = lowHalf(id);
   return String.fromCharCode(

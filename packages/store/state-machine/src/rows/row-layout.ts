@@ -29,6 +29,14 @@ export interface RowLayout {
   readonly limitsKey: ByteString;
   /** The single row with the TTL clock. */
   readonly ttlClockKey: ByteString;
+  /** The single row with the last number and the checksum of all queues. Their rows follow it. */
+  readonly queuesKey: ByteString;
+  readonly queuePrefix: ByteString;
+  readonly queueEnd: ByteString;
+  readonly workerPrefix: ByteString;
+  readonly workerEnd: ByteString;
+  readonly jobPrefix: ByteString;
+  readonly jobEnd: ByteString;
   /** The counts of the key index. */
   readonly pagePrefix: ByteString;
   readonly pageEnd: ByteString;
@@ -40,6 +48,9 @@ export interface RowLayout {
   readonly garbageEnd: ByteString;
   readonly blockPrefix: ByteString;
   readonly blockEnd: ByteString;
+  /** The large payloads of jobs. They share the prefix of blocks, and so their value files. */
+  readonly payloadPrefix: ByteString;
+  readonly payloadEnd: ByteString;
 }
 
 /** User keys `[from, to)`; `to` is `undefined` for an open end. */
@@ -72,6 +83,10 @@ const ALARM = 0x07;
 const AUTH = 0x08;
 const LIMITS = 0x09;
 const TTL_CLOCK = 0x0a;
+const QUEUES = 0x0b;
+const QUEUE = 0x0c;
+const WORKER = 0x0d;
+const JOB = 0x0e;
 const PAGE = 0x0f;
 const CURRENT = 0x10;
 const HISTORY = 0x20;
@@ -106,6 +121,13 @@ export function rowLayout(group: GroupId): RowLayout {
     authEnd: prefix(AUTH + 1),
     limitsKey: prefix(LIMITS),
     ttlClockKey: prefix(TTL_CLOCK),
+    queuesKey: prefix(QUEUES),
+    queuePrefix: prefix(QUEUE),
+    queueEnd: prefix(QUEUE + 1),
+    workerPrefix: prefix(WORKER),
+    workerEnd: prefix(WORKER + 1),
+    jobPrefix: prefix(JOB),
+    jobEnd: prefix(JOB + 1),
     pagePrefix: prefix(PAGE),
     pageEnd: prefix(PAGE + 1),
     currentPrefix: prefix(CURRENT),
@@ -115,7 +137,10 @@ export function rowLayout(group: GroupId): RowLayout {
     garbagePrefix: prefix(GARBAGE),
     garbageEnd: prefix(GARBAGE + 1),
     blockPrefix: prefix(BLOCK),
-    blockEnd: prefix(BLOCK + 1),
+    // The first byte of a revision is 0.
+    blockEnd: `${prefix(BLOCK)}\x01`,
+    payloadPrefix: `${prefix(BLOCK)}\x01`,
+    payloadEnd: `${prefix(BLOCK)}\x02`,
   });
 }
 
@@ -251,7 +276,7 @@ function uint32Key(value: number): ByteString {
   );
 }
 
-function uint64Key(value: number): ByteString {
+export function uint64Key(value: number): ByteString {
   const high = Math.floor(value / 0x1_0000_0000);
   return String.fromCharCode(
     high >>> 24,
@@ -271,7 +296,7 @@ function uint32At(key: ByteString, at: number): number {
   return value;
 }
 
-function uint64At(key: ByteString, at: number): number {
+export function uint64At(key: ByteString, at: number): number {
   return uint32At(key, at) * 0x1_0000_0000 + uint32At(key, at + 4);
 }
 

@@ -1,5 +1,6 @@
 import { arrayLength, emptyBytes, fromByteString, toByteString } from "@holdfast/base";
 import type { PointQuery, RangeQuery, SortOrder, SortTarget } from "../query.ts";
+import { type QueueQuery, queueQueryFields, readQueueQuery } from "../queue-query.ts";
 import { decodeMessage, encodeMessage, type MessageField, wholeNumber } from "./message-codec.ts";
 import {
   bytesAt,
@@ -34,6 +35,10 @@ export function encodeQueries(queries: readonly (PointQuery | RangeQuery)[]): Ui
   );
 }
 
+export function encodeQueueQuery(query: QueueQuery): Uint8Array {
+  return encodeMessage(queueQueryFields(query));
+}
+
 /**
  * Decodes queries, or only their keys if the message has the short form. Byte strings are views of
  * `bytes`. It rejects more than `queriesMax` nested arrays early; {@link declaredQueries} counts
@@ -44,9 +49,13 @@ export function encodeQueries(queries: readonly (PointQuery | RangeQuery)[]): Ui
 export function decodeQueries(
   bytes: Uint8Array,
   bounds: { readonly queriesMax?: number } = {},
-): readonly RangeQuery[] | { readonly kind: "keys"; readonly keys: readonly PointQuery[] } {
+):
+  | readonly RangeQuery[]
+  | QueueQuery
+  | { readonly kind: "keys"; readonly keys: readonly PointQuery[] } {
   const { queriesMax = Number.POSITIVE_INFINITY } = bounds;
   const fields = decodeMessage(bytes, queriesMax + 1);
+  if (typeof fields[0] === "number") return readQueueQuery(fields);
   if (hasPointForm(fields)) return { kind: "keys", keys: readPointQueries(fields) };
   return readEach(fields, "query", readQuery);
 }

@@ -2,7 +2,10 @@ import { wholeBigint } from "../codec/message-codec.ts";
 import { fieldsOf, leaseIdAt, listOf } from "../codec/message-fields.ts";
 import { type OperationFormat, type RevisionResult, revisionResult } from "../operation-format.ts";
 
-/** Deletes a batch of the keys that are due at the time of its entry (decision 60). */
+/**
+ * Deletes a batch of the keys that are due at the time of its entry (decision 60). Without `ids`,
+ * it also ends the delays and timeouts of jobs (decision 91).
+ */
 export interface ExpireDueOperation {
   readonly kind: "expire-due";
   /** The deadlines for which a read is waiting. If there are none, the earliest ones expire. */

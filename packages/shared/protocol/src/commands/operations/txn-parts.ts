@@ -22,9 +22,12 @@ function comparesOf(operation: AnyOperation, into: Compare[] = []): readonly Com
   return into;
 }
 
-/** Whether an operation has a deletion that spares claims, or resets root's password. */
+/**
+ * Whether an operation uses a queue, has a deletion that spares claims, or resets root's password.
+ */
 export function needsSeventhLevel(operation: AnyOperation): boolean {
   if (operation.kind === "delete-range") return operation.sparesClaims === true;
+  if ("queue" in operation) return true;
   if (operation.kind === "auth") return operation.change.action === "root-password";
   return branchesOf(operation).some(needsSeventhLevel);
 }

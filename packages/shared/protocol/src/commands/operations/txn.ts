@@ -17,6 +17,7 @@ import {
   type Formats,
   type OperationFormat,
   RESULT_OVERHEAD_BYTES,
+  type RevisionResult,
 } from "../operation-format.ts";
 import type { RequestRejectionReason } from "../rejection.ts";
 import { duplicateKeyOf } from "../validate/duplicate-keys.ts";
@@ -26,7 +27,10 @@ import {
   TXN_DEPTH_MAX,
 } from "../validate/operation-limits.ts";
 import { DELETE_RANGE, type DeleteRangeOperation, type DeleteRangeResult } from "./delete-range.ts";
+import { JOB_ADD, type JobAddOperation, type JobAddResult } from "./job-add.ts";
+import { JOB_CLAIM, type JobClaimOperation } from "./job-claim.ts";
 import { PUT, type PutOperation, type PutResult } from "./put.ts";
+import { QUEUE, type QueueOperation, type QueueResult } from "./queue.ts";
 import { RANGE, type RangeOperation, type RangeOperationResult } from "./range.ts";
 
 export interface TxnOperation {
@@ -38,7 +42,13 @@ export interface TxnOperation {
 
 /** An operation in a branch of a transaction. */
 export type TxnBranchOperation =
-  PutOperation | DeleteRangeOperation | RangeOperation | TxnOperation;
+  | PutOperation
+  | DeleteRangeOperation
+  | RangeOperation
+  | TxnOperation
+  | JobAddOperation
+  | JobClaimOperation
+  | QueueOperation;
 
 export type CompareResult = "equal" | "greater" | "less" | "not-equal";
 
@@ -64,7 +74,15 @@ export interface TxnResult {
   readonly kind: "txn";
   readonly revision: Revision;
   readonly succeeded: boolean;
-  readonly responses: readonly (PutResult | DeleteRangeResult | RangeOperationResult | TxnResult)[];
+  readonly responses: readonly (
+    | PutResult
+    | DeleteRangeResult
+    | RangeOperationResult
+    | TxnResult
+    | JobAddResult
+    | RevisionResult<"job-claim">
+    | QueueResult
+  )[];
 }
 
 type BranchResult = TxnResult["responses"][number];
@@ -73,6 +91,7 @@ type BranchResult = TxnResult["responses"][number];
 const COMPARE_TARGETS = ["version", "create", "mod", "value", "lease", "count", "integer"] as const;
 const COMPARE_RESULTS: readonly CompareResult[] = ["equal", "greater", "less", "not-equal"];
 
+const CHECKS_MAX = 2;
 const NO_BYTES: Uint8Array = emptyBytes();
 
 export const TXN: OperationFormat<TxnOperation, TxnResult> = {
@@ -149,6 +168,9 @@ export const BRANCH_FORMATS: Formats<TxnBranchOperation, BranchResult> = {
   "delete-range": DELETE_RANGE,
   range: RANGE,
   txn: TXN,
+  "job-add": JOB_ADD,
+  "job-claim": JOB_CLAIM,
+  queue: QUEUE,
 };
 
 const FORMATS = Object.values(BRANCH_FORMATS);
@@ -200,17 +222,32 @@ function readCompare(value: unknown): Compare {
     : { key, rangeEnd, result, target, operand: bigintAt(fields, 3, "operand") };
 }
 
+/**
+ * The SDK adds checks of a revision (decision 83) and of a job's claim. They are not the user's.
+ */
+function isCheck(operation: TxnBranchOperation): boolean {
+  if (operation.kind === "job-claim") return operation.action === "check";
+  return operation.kind === "range" && operation.query.countOnly && !!operation.query.skipsCount;
+}
+
+function isQueueChange(operation: TxnBranchOperation): boolean {
+  return operation.kind === "txn"
+    ? operation.success.some(isQueueChange)
+    : operation.kind === "queue";
+}
+
 function txnRejection(
   txn: TxnOperation,
   limits: OperationLimits,
   operationsMax: number,
   depth = 0,
 ): RequestRejectionReason | undefined {
-  // Only the SDK can send such a read. It returns nothing, and checks a revision (decision 83).
-  const last = txn.success.at(-1);
-  const checks = last?.kind === "range" && last.query.countOnly && last.query.skipsCount ? 1 : 0;
+  const checks = txn.success.slice(-CHECKS_MAX).filter(isCheck).length;
   const operations = Math.max(txn.compares.length, txn.success.length - checks, txn.failure.length);
   if (operations > operationsMax || depth > TXN_DEPTH_MAX) return "too-many-operations";
+  // Each may move a page of jobs, and a transaction must fit in memory.
+  if (txn.success.filter(isQueueChange).length > 1 || txn.failure.some(isQueueChange))
+    return "too-many-operations";
   if (txn.compares.some(({ key }) => key.length === 0)) return "key-not-provided";
   const left = operationsMax - operations;
   for (const branch of [txn.success, txn.failure]) {

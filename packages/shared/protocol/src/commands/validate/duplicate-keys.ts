@@ -9,7 +9,10 @@ interface Txn {
   readonly success: Branch;
   readonly failure: Branch;
 }
-type Branch = readonly (PutOperation | DeleteRangeOperation | RangeOperation | Txn)[];
+interface Job {
+  readonly kind: "job-add" | "job-claim" | "queue";
+}
+type Branch = readonly (PutOperation | DeleteRangeOperation | RangeOperation | Txn | Job)[];
 
 interface DeletedRange {
   readonly from: ByteString;

@@ -1,0 +1,23 @@
+import type { Millis } from "@holdfast/protocol/runtime";
+
+interface OpenWorker {
+  close(options: { readonly timeoutMs: Millis }): Promise<void>;
+}
+
+/** The workers of a client, from their start until they have closed. */
+export class ClientWorkers {
+  readonly open: Set<OpenWorker> = new Set();
+  #lastSuspect: Promise<void> = Promise.resolve();
+
+  /** Runs the suspects of all workers one after the other. `run` must not reject. */
+  readonly exclusively = (run: () => Promise<void>): Promise<void> => {
+    this.#lastSuspect = this.#lastSuspect.then(run);
+    return this.#lastSuspect;
+  };
+
+  /** Closes all workers. Returns a promise of their end, unless there are none. */
+  close(timeoutMs: Millis): Promise<unknown> | undefined {
+    if (this.open.size === 0) return undefined;
+    return Promise.all(Array.from(this.open, (worker) => worker.close({ timeoutMs })));
+  }
+}

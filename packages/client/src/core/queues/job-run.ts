@@ -1,0 +1,176 @@
+import {
+  type ClaimAction,
+  type ClaimedJob,
+  JOB_ERROR_BYTES_MAX,
+  type JobClaimOperation,
+} from "@holdfast/protocol/commands";
+import { type Millis, messageOf } from "@holdfast/protocol/runtime";
+import {
+  hasCode,
+  invalidArgument,
+  isTemporary,
+  RequestError,
+  rejected,
+} from "../base/request-error.ts";
+import { textOf } from "../calls/entry.ts";
+import { resultError } from "../calls/operation-response.ts";
+import { InvalidValueError } from "../collections/invalid-value-error.ts";
+import { Backoff } from "../connection/backoff.ts";
+import type { Connection } from "../connection/connection.ts";
+import { JobFence } from "../functions/job-fence.ts";
+import { RunningFunction } from "../functions/running-function.ts";
+import type { Lease } from "../leases/lease.ts";
+import type { JobFormat } from "./job-format.ts";
+import { UnrecoverableError } from "./unrecoverable-error.ts";
+
+/** What all runs of a worker share. */
+export interface RunContext<Payload> {
+  readonly connection: Connection;
+  readonly format: Pick<JobFormat<unknown, Payload>, "name" | "wholeName" | "decode">;
+  /** Calls the application's handler. */
+  handle(run: JobRun<Payload>, payload: Payload): unknown;
+  /** Reports a failed attempt, or an outcome that the cluster has not accepted. */
+  report(error: unknown, run: JobRun<Payload>): void;
+}
+
+/** A report of a job's end outlasts a failover, because otherwise the job would run again. */
+export const REPORT_TIMEOUT_MS: Millis = 60_000;
+const REPORT_OPTIONS = { timeoutMs: REPORT_TIMEOUT_MS } as const;
+const encoder = new TextEncoder();
+
+/** One attempt of a job in this process, from its claim to the report of its outcome. */
+export class JobRun<Payload> {
+  readonly claimed: ClaimedJob;
+  readonly fence: JobFence;
+  /** When the handler times out. */
+  deadline: Millis = Number.POSITIVE_INFINITY;
+  readonly #context: RunContext<Payload>;
+  readonly #lease: Lease;
+  readonly #running: RunningFunction;
+  /** The handler's call of `finish`, unless it has failed. */
+  #finishing: Promise<unknown> | undefined;
+
+  constructor(claimed: ClaimedJob, lease: Lease, context: RunContext<Payload>) {
+    this.claimed = claimed;
+    this.#lease = lease;
+    this.#context = context;
+    this.fence = new JobFence(context.format.wholeName, claimed.token, lease);
+    this.#running = new RunningFunction(context.connection, [this.fence]);
+  }
+
+  /** Whether the caller runs inside this job's handler. */
+  get isEnclosing(): boolean {
+    const { functions } = this.#context.connection;
+    return this.#running.phase === "running" && functions.enclosing().includes(this.#running);
+  }
+
+  /** Runs the handler, and reports its outcome. Calls `returned` between the two. Never rejects. */
+  async run(returned: () => void): Promise<void> {
+    let isDecoded = false;
+    try {
+      const payload = await this.#context.format.decode(this.claimed.payload);
+      isDecoded = true;
+      this.fence.checkTime();
+      if (this.fence.loss === undefined) await this.#handle(payload);
+      // The end of the job must not overtake the writes that the handler has not awaited.
+      const open = this.#finishing ?? this.fence.writesSettled;
+      if (open !== undefined) await open;
+    } catch (error) {
+      returned();
+      const isFatal = isDecoded
+        ? error instanceof UnrecoverableError
+        : error instanceof InvalidValueError;
+      return this.fail(error, isFatal ? "reject" : "fail");
+    }
+    this.#running.enter("returned");
+    returned();
+    if (this.fence.loss !== undefined) return;
+    const isFinished = this.fence.isFinished || (await this.send("finish"));
+    this.#running.enter(isFinished ? "succeeded" : "failed");
+  }
+
+  #handle(payload: Payload): unknown {
+    const { connection, format, handle } = this.#context;
+    const { functions, tracer } = connection;
+    const start = (): unknown =>
+      functions.run(this.#running, () => {
+        this.fence.emit = functions.bind((fire: () => void) => fire());
+        return handle(this, payload);
+      });
+    const { trace, id } = this.claimed;
+    if (trace.length === 0 || tracer === undefined) return start();
+    return tracer.resume(textOf(trace), { queue: format.name, id: textOf(id) }, start);
+  }
+
+  /** Runs the handler's `finish`. `commit` must write the given operation in its transaction. */
+  finish<Result>(commit: (finish: JobClaimOperation) => Promise<Result>): Promise<Result> {
+    if (this.#finishing !== undefined)
+      return Promise.reject(invalidArgument("finish was already called for this job"));
+    const finishing = commit(this.fence.operation("finish"));
+    this.#finishing = finishing;
+    finishing.then(
+      () => {
+        this.fence.isFinished = true;
+      },
+      () => {
+        this.#finishing = undefined;
+      },
+    );
+    return finishing;
+  }
+
+  /** Stops the handler and its writes. The cluster ends the claim itself. */
+  abort(reason: RequestError): void {
+    this.fence.lose(reason);
+    this.#running.enter("failed");
+  }
+
+  /** Ends the attempt as a failure, unless the claim has ended. Never rejects. */
+  async fail(error: unknown, action: "fail" | "reject", reason?: RequestError): Promise<void> {
+    if (this.fence.loss !== undefined) return;
+    this.abort(reason ?? new RequestError(rejected("LEASE_LOST", "the job's handler has failed")));
+    this.#context.report(error, this);
+    if (this.fence.isFinished) return;
+    // A full store is not the job's fault, and must not use up its attempts.
+    await (hasCode(error, "NO_SPACE", "DISK_FULL")
+      ? this.send("postpone")
+      : this.send(action, errorBytes(error)));
+  }
+
+  /** Acts on the claim, with retries while the lease lasts. Returns whether the cluster did so. */
+  async send(action: ClaimAction, error?: Uint8Array): Promise<boolean> {
+    const { connection, report } = this.#context;
+    const operation = this.fence.operation(action, error);
+    for (let backoff: Backoff | undefined; !this.#lease.lost.aborted;) {
+      try {
+        const result = await connection.writeUntraced(operation, REPORT_OPTIONS);
+        if (result.kind === "job-claim") return true;
+        throw resultError(result, "job-claim");
+      } catch (failure) {
+        if (!isTemporary(failure)) {
+          if (action === "finish" || !hasCode(failure, "LEASE_LOST", "CLOSED"))
+            report(failure, this);
+          return false;
+        }
+        backoff ??= new Backoff(connection.deps, "a job's report");
+        await backoff.after(failure, this.#lease.lost);
+      }
+    }
+    return false;
+  }
+}
+
+/** Returns the message and the stack, cut between two characters. */
+function errorBytes(error: unknown): Uint8Array {
+  const bytes = new Uint8Array(JOB_ERROR_BYTES_MAX);
+  return bytes.subarray(0, encoder.encodeInto(errorText(error), bytes).written);
+}
+
+function errorText(error: unknown): string {
+  if (error instanceof Error && error.stack?.includes(error.message)) return error.stack;
+  try {
+    return `${messageOf(error)}`;
+  } catch {
+    return "the handler threw a value that has no text";
+  }
+}
