@@ -1,6 +1,5 @@
 // A job whose writes happen once per tick, including ticks that an outage delayed.
 // Start each instance in its own terminal: node app.mjs ../single-job/cluster.yaml n1
-import { setTimeout } from "node:timers/promises";
 import { open } from "holdfast";
 
 const [config, node] = process.argv.slice(2);
@@ -10,29 +9,20 @@ store.member.on("failure", (error) => {
   throw error; // the supervisor restarts this program
 });
 
-// Each whole second. For a cron expression, let a library such as croner compute this time.
-const tickAfter = (ms) => ms - (ms % 1000) + 1000;
+// Each tick adds the next as it finishes, so no crash repeats or skips one. A dead tick would end
+// the chain, so give work that can fail to another queue, with `tx.queue`.
+const ticks = store.queue("ticks");
+ticks.work((job) => job.finish((tx) => run(tx, job.payload)), { attemptsMax: 1e6, ttlSeconds: 3 });
+await store.transaction(async (tx) => (await tx.get("next-tick")) ?? schedule(tx, Date.now()));
 
-await store.lead("cron", runTicks, { value: node, ttlSeconds: 3 });
-
-async function runTicks({ signal, store }) {
-  while (true) {
-    const next = await store.transaction(async (tx) => {
-      const tick = (await tx.get("next-tick"))?.json();
-      if (tick > Date.now()) return tick;
-      // The writes and the progress commit together, so no crash repeats or skips a tick.
-      if (tick !== undefined) job(tx, tick);
-      const next = tickAfter(tick ?? Date.now());
-      tx.put("next-tick", `${next}`);
-      return next;
-    });
-    // A timer ignores clock changes, and cannot wait for a month.
-    await setTimeout(Math.min(60_000, Math.max(0, next - Date.now())), undefined, { signal });
-  }
+function run(tx, tick) {
+  tx.add(`runs/${tick}`, 1, { ttlSeconds: 3600 });
+  schedule(tx, tick);
 }
 
-/** A transaction may run again. To call another service, add an item to a work queue here. */
-function job(tx, tick) {
-  tx.add(`runs/${tick}`, 1, { ttlSeconds: 3600 });
-  tx.put("last-run", node);
+function schedule(tx, after) {
+  // Each whole second. For a cron expression, let a library such as croner compute this time.
+  const tick = after - (after % 1000) + 1000;
+  tx.put("next-tick", `${tick}`);
+  tx.queue(ticks).add(tick, { delayMs: Math.max(0, tick - Date.now()) });
 }

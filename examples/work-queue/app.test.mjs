@@ -2,9 +2,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { eventually, startCluster } from "holdfast/testing";
 import { expect, onTestFinished, test } from "vitest";
-import { enqueue } from "./queue.mjs";
 
-test("an item survives an error and the death of its worker", { timeout: 120_000 }, async () => {
+test("a job survives an error and the death of its worker", { timeout: 120_000 }, async () => {
   const cluster = await startCluster({ nodes: 3, app: new URL("app.mjs", import.meta.url) });
   onTestFinished(() => cluster.stop());
   const store = await cluster.connect({ callTimeoutMs: 30_000 });
@@ -19,15 +18,19 @@ test("an item survives an error and the death of its worker", { timeout: 120_000
   onTestFinished(() => void receiver.close());
   const url = `http://127.0.0.1:${receiver.address().port}`;
 
-  // The order and its items exist together, or not at all.
+  // The order and its jobs exist together, or not at all.
   await store.transaction((tx) => {
     tx.put("orders/1", "paid");
-    enqueue(tx, { url, order: "1" }, { delayMs: 3_600_000 });
-    enqueue(tx, { url, order: "1" });
+    tx.queue("webhooks").add({ url, order: "1" }, { delayMs: 3_600_000 });
+    tx.queue("webhooks").add({ url, order: "1" });
   });
 
   expect((await eventually(() => store.get("deliveries/1"))).text()).toBe("1");
   expect(ids.slice(0, 3)).toEqual([ids[0], ids[0], ids[0]]);
-  const { entries } = await store.collection("queue/").page();
-  expect(entries).toMatchObject([{ value: { attempts: 0 } }]); // the delayed item
+  expect(await store.queue("webhooks").counts()).toEqual({
+    ready: 0,
+    delayed: 1,
+    running: 0,
+    dead: 0,
+  });
 });

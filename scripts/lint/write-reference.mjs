@@ -67,13 +67,17 @@ function describe(node, source) {
     (member) => member.kind !== "constructor" && !docOf(member, source).includes("@internal"),
   );
   const cell = (text) => text.replace(/\s+/g, " ").replaceAll("|", "\\|");
+  // A class binds a method to its instance by storing it in a field.
+  const isMethod = ({ kind, type, typeAnnotation }) =>
+    kind === "method" ||
+    (type === "PropertyDefinition" && typeAnnotation?.typeAnnotation.type === "TSFunctionType");
   const rows = members
-    .filter(({ kind }) => kind !== "method")
+    .filter((member) => !isMethod(member))
     .map(
       (field) =>
         `| \`${cell(textOf(field).replace("():", ":"))}\` | ${cell(docOf(field, source))} |`,
     );
-  const methods = members.filter(({ kind, computed }) => kind === "method" && !computed);
+  const methods = members.filter((member) => isMethod(member) && !member.computed);
   return [
     `### ${name}`,
     signature({ start: node.start, end: node.body?.start ?? node.end }),

@@ -7,20 +7,23 @@ import { workerCluster } from "../support/shared-cluster.ts";
 const ROOT = new URL("../..", import.meta.url);
 const cluster = workerCluster({ nodes: 1 });
 
-test("the examples of the SDK guide print what their comments say, and let the process end", async () => {
-  const guide = await readFile(new URL("docs/guides/sdk.md", ROOT), "utf8");
-  const blocks = [...guide.matchAll(/^```js\n(.*?)^```/gms)].map(([, code]) => code);
-  const program = blocks.join("").replace("127.0.0.1:2379", cluster().node("n1").client);
-  const promised = [...program.matchAll(/console\.log.* \/\/ (.*)/g)].map(([, line]) => line);
+test.for(["sdk.md", "queues.md"])(
+  "the examples of %s print what their comments say, and let the process end",
+  async (page) => {
+    const guide = await readFile(new URL(`docs/guides/${page}`, ROOT), "utf8");
+    const blocks = [...guide.matchAll(/^```js\n(.*?)^```/gms)].map(([, code]) => code);
+    const program = blocks.join("").replace("127.0.0.1:2379", cluster().node("n1").client);
+    const promised = [...program.matchAll(/console\.log.* \/\/ (.*)/g)].map(([, line]) => line);
 
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    ["--input-type=module", "--eval", program],
-    { cwd: ROOT, env: { NO_COLOR: "1" }, timeout: 80_000 },
-  );
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      ["--input-type=module", "--eval", program],
+      { cwd: ROOT, env: { NO_COLOR: "1" }, timeout: 80_000 },
+    );
 
-  expect(stdout.trimEnd().split("\n")).toEqual(promised);
-});
+    expect(stdout.trimEnd().split("\n")).toEqual(promised);
+  },
+);
 
 test("the example of a collection compiles under strict", async () => {
   const guide = await readFile(new URL("docs/guides/sdk.md", ROOT), "utf8");

@@ -66,6 +66,10 @@ export class Job<Payload = unknown, Store = unknown> {
    * Ends the job and commits the writes of a transaction function, atomically and exactly once.
    * Without this call, the job ends when the handler returns. The default timeout is a minute.
    *
+   * ```ts
+   * await job.finish((tx) => tx.put(`sent/${job.id}`, "yes"));
+   * ```
+   *
    * @throws RequestError `LEASE_LOST` if the claim is lost, and the errors of a transaction. The
    * job has not ended then, unless the outcome is `unknown`.
    */

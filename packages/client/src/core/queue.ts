@@ -158,6 +158,7 @@ export class Queue<Input = unknown, Output = Input, Store = unknown> {
     await this.#changeAll(() => ({ action: "pause" }), options);
   }
 
+  /** Ends a {@link pause}. */
   async resume(options: CallOptions = {}): Promise<void> {
     await this.#changeAll(() => ({ action: "resume" }), options);
   }

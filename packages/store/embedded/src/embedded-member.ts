@@ -28,8 +28,9 @@ export interface EmbeddedMember extends EventEmitter<MemberEvents> {
    */
   leave(options?: { readonly timeoutMs?: number }): Promise<void>;
   /**
-   * For tests with an in-memory store: advances time by this many ms for keys with `ttlSeconds` and
-   * for the history. Resolves when the expired keys are gone. Locks and renewed leases stay.
+   * For tests with an in-memory store: advances time by this many ms for keys with `ttlSeconds`,
+   * for jobs and for the history. Resolves when the expired keys are gone. Locks and renewed leases
+   * stay.
    */
   advanceTime(ms: number): Promise<void>;
 }

@@ -71,6 +71,7 @@ export interface WorkerOptions {
   readonly onError?: ((error: unknown, job?: FailedAttempt) => void) | undefined;
 }
 
+/** The job that `onError` receives. */
 export interface FailedAttempt {
   readonly id: string;
   readonly attempt: number;

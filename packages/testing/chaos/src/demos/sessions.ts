@@ -1,7 +1,7 @@
-import { setTimeout as pause } from "node:timers/promises";
 import { startCluster } from "@holdfast/testkit";
 import { count, type Shown } from "../practice.ts";
 import { killLeadersDuring } from "./faults-meanwhile.ts";
+import { exchangeMessages } from "./text-messages.ts";
 
 const SESSIONS = 5000;
 const TTL_SECONDS = 10;
@@ -12,8 +12,8 @@ const RUNS_MS = 12_000;
 const LIMIT_MS = 60_000;
 
 /**
- * Thousands of registered phones keep their sessions alive while leaders die. No session may end
- * early.
+ * Thousands of registered phones keep their sessions alive while leaders die, and some send text
+ * messages. No session may end early, and no message may be lost or recorded twice.
  */
 export async function sessions(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
@@ -33,15 +33,16 @@ export async function sessions(print: (line: string) => void): Promise<Shown> {
       leases.push(...(await Promise.all(batch)));
     }
     print(`${count(SESSIONS)} phones are registered`);
-    const { killed } = await killLeadersDuring(cluster, pause(RUNS_MS), print);
+    const texting = exchangeMessages(clients, RUNS_MS);
+    const { result: messages, killed } = await killLeadersDuring(cluster, texting, print);
 
     const ended = leases.filter(({ lost }) => lost.aborted).length;
     const [reader] = clients;
     const phones = (await reader?.range({ prefix: "phones/" }))?.entries.length ?? 0;
     return {
-      did: `${count(SESSIONS)} phones keep their sessions of ${TTL_SECONDS} s alive while ${killed} leaders are killed`,
-      found: `${count(phones)} phones are still registered; ${count(ended)} sessions expired`,
-      isCorrect: killed > 0 && phones === SESSIONS && ended === 0,
+      did: `${count(SESSIONS)} phones keep their sessions of ${TTL_SECONDS} s alive, and some send messages through a queue, while ${killed} leaders are killed`,
+      found: `${count(phones)} phones are still registered; ${count(ended)} sessions expired; ${messages.found}`,
+      isCorrect: killed > 0 && phones === SESSIONS && ended === 0 && messages.isCorrect,
       budgets: [],
       outcomes: [],
     };
