@@ -18,6 +18,7 @@ const CALLS: readonly (readonly [string, object, string])[] = [
   ["holdfast.v1.Admin/ListMembers", {}, '"name": "n1"'],
   ["holdfast.v1.KV/Txn", {}, '"succeeded": true'],
   ["holdfast.v1.Keyspaces/ListKeyspaces", {}, '"confirmed": true'],
+  ["holdfast.v1.Queue/Add", { queue: "sms", json: "1", id: "a" }, '"id": "a"'],
   [
     "holdfast.v1.Session/Open",
     { start: { protocol: 1, session_id: btoa("0123456789abcdef") } },

@@ -103,6 +103,7 @@ export type { KeyspacesClient, KeyspacesHandlers } from "./generated/holdfast/v1
 export type { KVHandlers as TxnCallHandlers } from "./generated/holdfast/v1/KV.ts";
 export type { ListKeyspacesReply__Output as WireKeyspaceList } from "./generated/holdfast/v1/ListKeyspacesReply.ts";
 export type { MeasurePrefixesReply__Output } from "./generated/holdfast/v1/MeasurePrefixesReply.ts";
+export type { QueueHandlers } from "./generated/holdfast/v1/Queue.ts";
 export type { RecoveryPlan__Output as WireRecoveryPlan } from "./generated/holdfast/v1/RecoveryPlan.ts";
 export type { RestoreKeyspaceReply__Output as WireRestoreReply } from "./generated/holdfast/v1/RestoreKeyspaceReply.ts";
 export type { RestoreKeyspaceRequest__Output as WireRestoreRequest } from "./generated/holdfast/v1/RestoreKeyspaceRequest.ts";
@@ -117,5 +118,12 @@ export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionp
 export type { LeaderResponse as WireLeaderResponse } from "./generated/v3electionpb/LeaderResponse.ts";
 export type { LockHandlers } from "./generated/v3lockpb/Lock.ts";
 export { decodeNodeProblems, encodeNodeProblems, type WireNodeProblems } from "./problem-codec.ts";
+export {
+  encodeAddedJob,
+  encodeDeadJobs,
+  encodeQueues,
+  encodeTakeReply,
+  QUEUE_CALLS,
+} from "./queue-call-codec.ts";
 export { detailsAsJson } from "./status-details.ts";
 export { checkSums, decodeTxnCall, encodeTxnReply, statusOfBounds } from "./txn-call-codec.ts";

@@ -1,7 +1,8 @@
 // Translates `holdfast.v1.KV/Txn`.
 
 import { status } from "@grpc/grpc-js";
-import { assert, emptyBytes, HoldfastError, toByteString, toText } from "@holdfast/base";
+import { assert, emptyBytes, toByteString, toText } from "@holdfast/base";
+import { InvalidCallError, integerOf } from "./call-fields.ts";
 import {
   appendStem,
   type Compare,
@@ -21,6 +22,7 @@ import type { TxnCall__Output } from "./generated/holdfast/v1/TxnCall.ts";
 import type { TxnReply } from "./generated/holdfast/v1/TxnReply.ts";
 import type { Write__Output } from "./generated/holdfast/v1/Write.ts";
 import type { WriteResult } from "./generated/holdfast/v1/WriteResult.ts";
+import { encodeAddedJob, QUEUE_CALLS } from "./queue-call-codec.ts";
 import { withDetail } from "./status-details.ts";
 
 /** A status message travels in a header, so it shows only this much of a key. */
@@ -32,15 +34,6 @@ const TARGETS = {
   mod_revision: "mod",
   lease: "lease",
 } as const;
-
-class InvalidCallError extends HoldfastError {
-  readonly code = "INVALID_ARGUMENT";
-  readonly outcome = "not-applied";
-
-  constructor(problem: string) {
-    super(`holdfast: ${problem}`);
-  }
-}
 
 /** @throws HoldfastError `INVALID_ARGUMENT` */
 export function decodeTxnCall({ compare, success, failure }: TxnCall__Output): TxnOperation {
@@ -66,8 +59,12 @@ export function checkSums(txn: TxnOperation): void {
   );
 }
 
-export function encodeTxnReply({ revision, succeeded, responses }: TxnResult): TxnReply {
-  const resultOf = (response: TxnResult["responses"][number]): WriteResult => {
+export function encodeTxnReply(txn: TxnOperation, result: TxnResult): TxnReply {
+  const { revision, succeeded, responses } = result;
+  const resultOf = (response: TxnResult["responses"][number], at: number): WriteResult => {
+    const write = (succeeded ? txn.success : txn.failure)[at];
+    if (response.kind === "job-add" && write?.kind === "job-add")
+      return { job: encodeAddedJob(write, response) };
     if (response.kind === "delete-range") return { deleted: response.deleted };
     if (response.kind !== "put") return {};
     if (response.key !== undefined) return { key: response.key };
@@ -99,7 +96,10 @@ function decodeComparison(comparison: Comparison__Output): Compare {
   return { key, rangeEnd, result, target: TARGETS[operand], operand: number };
 }
 
-function decodeWrite({ put, add, append, delete: deletion }: Write__Output): TxnBranchOperation {
+function decodeWrite(write: Write__Output): TxnBranchOperation {
+  const { put, add, append, delete: deletion } = write;
+  if (write.add_job) return QUEUE_CALLS.Add(write.add_job);
+  if (write.finish_job) return QUEUE_CALLS.Finish(write.finish_job);
   if (put) return putOf(put);
   if (deletion)
     return { kind: "delete-range", key: deletion.key, rangeEnd: deletion.range_end, prevKv: false };
@@ -107,7 +107,10 @@ function decodeWrite({ put, add, append, delete: deletion }: Write__Output): Txn
     if (append.prefix.length === 0) throw new InvalidCallError("an append needs a prefix");
     return { ...putOf({ ...append, key: appendStem(append.prefix) }), isAppend: true };
   }
-  if (!add) throw new InvalidCallError("a write needs one of put, add, append and delete");
+  if (!add)
+    throw new InvalidCallError(
+      "a write needs one of put, add, append, delete, add_job and finish_job",
+    );
   const addition = {
     ...putOf({ ...add, value: emptyBytes(), lease: "0" }),
     amount: integerOf("amount", add.amount),
@@ -131,11 +134,6 @@ function putOf(write: {
   const flags = { prevKv: false, ignoreValue: false, ignoreLease: false };
   const put = { kind: "put", key, value, lease: bigintOf(write.lease), ...flags } as const;
   return ttlSeconds === 0 ? put : { ...put, ttlSeconds };
-}
-
-function integerOf(field: string, text: string): number {
-  if (Number.isSafeInteger(Number(text))) return Number(text);
-  throw new InvalidCallError(`${field} must be within 2^53 - 1 in either direction`);
 }
 
 function quoted(key: Uint8Array): string {

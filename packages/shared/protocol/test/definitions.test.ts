@@ -28,6 +28,7 @@ const FILES = [
   ["holdfast/v1/admin.proto", CLIENT_DEFINITION],
   ["holdfast/v1/keyspaces.proto", CLIENT_DEFINITION],
   ["holdfast/v1/kv.proto", CLIENT_DEFINITION],
+  ["holdfast/v1/queue.proto", CLIENT_DEFINITION],
   ["holdfast/v1/session.proto", CLIENT_DEFINITION],
   ["holdfast/v1/peer.proto", PEER_DEFINITION],
 ] as const;

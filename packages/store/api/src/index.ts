@@ -52,6 +52,7 @@ export {
 } from "./session/session-messages.ts";
 export { SessionService } from "./session/session-service.ts";
 export { SessionStream } from "./session/session-stream.ts";
+export { TakeService } from "./take-service.ts";
 export type {
   WatchCreateRequest,
   WatchedEvent,

@@ -20,6 +20,11 @@ export type Rule = "anyone" | "guest" | "user" | "watcher" | "root";
 export const RULES: Readonly<Record<string, Rule>> = {
   ...all("user", "etcdserverpb.KV", "Range RangeStream Put DeleteRange Txn Compact"),
   ...all("user", "holdfast.v1.KV", "Txn"),
+  ...all(
+    "user",
+    "holdfast.v1.Queue",
+    "Add Take Finish Fail ListQueues ListDeadJobs RetryDeadJobs DeleteDeadJobs Pause Resume",
+  ),
   ...all("watcher", "etcdserverpb.Watch", "Watch"),
   ...all(
     "user",

@@ -5,6 +5,7 @@ import {
   decodeRange,
   decodeTxn,
   decodeTxnCall,
+  QUEUE_CALLS,
   type WireLeaderKey,
 } from "@holdfast/protocol";
 import type { Operation } from "@holdfast/protocol/commands";
@@ -22,6 +23,9 @@ const REQUESTS = {
   "/etcdserverpb.KV/DeleteRange": decodeDeleteRange,
   "/etcdserverpb.KV/Txn": decodeTxn,
   "/holdfast.v1.KV/Txn": decodeTxnCall,
+  ...Object.fromEntries(
+    Object.entries(QUEUE_CALLS).map(([method, decode]) => [`/holdfast.v1.Queue/${method}`, decode]),
+  ),
   "/etcdserverpb.Lease/LeaseRevoke": (request: { readonly ID: string }): Operation => ({
     kind: "lease-revoke",
     id: decodeLeaseId(request),

@@ -21,6 +21,7 @@ import {
   SESSION_LIMITS,
   type SessionLimits,
   SessionService,
+  TakeService,
   type TraceRequest,
   type WatchLimits,
   WatchService,
@@ -76,6 +77,7 @@ export interface KeyspaceServices extends ServedReplica {
   readonly lease: LeaseService;
   readonly locks: LockService;
   readonly elections: ElectionService;
+  readonly takes: TakeService;
   readonly sessions: SessionService;
   readonly cluster: ClusterService;
   readonly maintenance: MaintenanceService;
@@ -151,6 +153,7 @@ export class NodeServices {
       lease,
       locks: new LockService(executor, queue),
       elections: new ElectionService(queue, watches),
+      takes: new TakeService(executor, calls, layout),
       sessions: new SessionService({
         ...deps,
         executor,
@@ -206,7 +209,8 @@ export class NodeServices {
 }
 
 /** Ends all streams and rejects new ones, so that their clients continue on another node. */
-export function endStreams({ sessions, watches }: KeyspaceServices): void {
+export function endStreams({ sessions, watches, takes }: KeyspaceServices): void {
+  takes.drain();
   sessions.drain();
   watches.drain();
 }

@@ -121,6 +121,7 @@ export async function openEdge(
     url: `http://${target}`,
     kv: callerOf(clientOf(target, "etcdserverpb", "KV")),
     ownKv: callerOf(clientOf(target, "holdfast", "v1", "KV")),
+    queue: callerOf(clientOf(target, "holdfast", "v1", "Queue")),
     cluster: callerOf(clientOf(target, "etcdserverpb", "Cluster")),
     maintenance: callerOf(clientOf(target, "etcdserverpb", "Maintenance")),
     lease: callerOf(clientOf(target, "etcdserverpb", "Lease")),

@@ -125,6 +125,7 @@ export {
   isDeadlineId,
   isSharedLeaseId,
 } from "./shared-lease-ids.ts";
+export type { TakeRequest, TakeResult } from "./take-request.ts";
 export { duplicateKeyOf } from "./validate/duplicate-keys.ts";
 export {
   AUTH_NAME_BYTES_MAX,

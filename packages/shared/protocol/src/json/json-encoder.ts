@@ -13,8 +13,8 @@ import { NESTED_MESSAGES_MAX } from "../method-definition.ts";
 import { exactInteger } from "./json-numbers.ts";
 
 const FROM_JSON = { ignoreUnknownFields: true };
-/** Its messages reject unknown fields and enum names: a misspelt bound must not be dropped. */
-const STRICT_FILE = "holdfast/v1/kv";
+/** Their messages reject unknown fields and enum names: a misspelt bound must not be dropped. */
+const STRICT_FILES: ReadonlySet<string> = new Set(["holdfast/v1/kv", "holdfast/v1/queue"]);
 
 /** The work of one step, about half a millisecond. A character of a string counts as 1. */
 const STEP_COST = 128 * 1024;
@@ -59,7 +59,7 @@ export class JsonEncoder {
     }
     // The library throws the error for other values.
     if (!isObject(json)) return void fromJson(message, json, FROM_JSON);
-    if (message.file.name === STRICT_FILE) checkFields(message, json);
+    if (STRICT_FILES.has(message.file.name)) checkFields(message, json);
     const own: JsonObject = {};
     const nested: [DescField, JsonValue][] = [];
     // Not the keys of the JSON, which may have very many unknown ones.
@@ -215,5 +215,5 @@ function namesOf(message: DescMessage): ReadonlyMap<string, DescField> {
 }
 
 function optionsFor(message: DescMessage): Partial<typeof FROM_JSON> {
-  return message.file.name === STRICT_FILE ? {} : FROM_JSON;
+  return STRICT_FILES.has(message.file.name) ? {} : FROM_JSON;
 }

@@ -29,8 +29,8 @@ const LEADERLESS_TIMEOUTS = 3;
 type Compare = TxnOperation["compares"][number];
 
 /**
- * A lock or an election rejected a call. `status` and `message` are etcd's if etcd rejects such a
- * call too.
+ * A lock, an election or a queue rejected a call. `status` and `message` are etcd's if etcd rejects
+ * such a call too.
  */
 export class RecipeRejectedError extends HoldfastError {
   readonly code = "RECIPE_REFUSED";
@@ -357,7 +357,7 @@ export async function txnResult(
   throw rejectionOf(result);
 }
 
-function rejectionOf(
+export function rejectionOf(
   result: RequestRejection | OperationResult | ReadRejection,
 ): RecipeRejectedError {
   switch (result.kind) {

@@ -136,11 +136,8 @@ export class Executor {
     context: CallContext,
     waitMs: Millis = CLAIMS_WAIT_MS,
   ): ClaimsWait {
-    const { clock } = this.#deps.calls;
     return this.#claims.wait(query.lease, Math.min(waitMs, CLAIMS_WAIT_MS), (serializable) => {
-      // Admission must not take the wait for a queue of requests.
-      const caller = context.caller && { ...context.caller, since: clock.now() };
-      const read = this.#read(query, query, { ...context, caller, serializable });
+      const read = this.#read(query, query, { ...context, serializable });
       return read as Promise<QueueQueryResult<"claims">>;
     });
   }

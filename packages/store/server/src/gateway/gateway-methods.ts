@@ -55,6 +55,16 @@ const GATEWAY_PATHS: Readonly<Record<string, readonly string[]>> = {
   "/v3electionpb.Election/Resign": ["/election/resign"],
   "/holdfast.v1.Admin/MeasurePrefixes": ["/holdfast/prefixes"],
   "/holdfast.v1.KV/Txn": ["/holdfast/txn"],
+  "/holdfast.v1.Queue/Add": ["/holdfast/queue/add"],
+  "/holdfast.v1.Queue/Take": ["/holdfast/queue/take"],
+  "/holdfast.v1.Queue/Finish": ["/holdfast/queue/finish"],
+  "/holdfast.v1.Queue/Fail": ["/holdfast/queue/fail"],
+  "/holdfast.v1.Queue/ListQueues": ["/holdfast/queue/list"],
+  "/holdfast.v1.Queue/ListDeadJobs": ["/holdfast/queue/dead/list"],
+  "/holdfast.v1.Queue/RetryDeadJobs": ["/holdfast/queue/dead/retry"],
+  "/holdfast.v1.Queue/DeleteDeadJobs": ["/holdfast/queue/dead/delete"],
+  "/holdfast.v1.Queue/Pause": ["/holdfast/queue/pause"],
+  "/holdfast.v1.Queue/Resume": ["/holdfast/queue/resume"],
 };
 
 const METHOD_PATHS: ReadonlyMap<string, string> = new Map(

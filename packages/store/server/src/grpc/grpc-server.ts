@@ -14,6 +14,7 @@ import { keyspaceHandlers } from "./handlers/keyspace-handlers.ts";
 import { kvHandlers } from "./handlers/kv-handlers.ts";
 import { LARGE_LEASE_RESPONSES, leaseHandlers } from "./handlers/lease-handlers.ts";
 import { maintenanceHandlers } from "./handlers/maintenance-handlers.ts";
+import { queueHandlers } from "./handlers/queue-handlers.ts";
 import { sessionHandlers, withoutLargeCopies } from "./handlers/session-handlers.ts";
 import { txnCallHandlers } from "./handlers/txn-call-handlers.ts";
 import { watchHandlers } from "./handlers/watch-handlers.ts";
@@ -54,6 +55,7 @@ export function createGrpcServices(
   add(service("etcdserverpb.Auth"), authHandlers(services));
   add(service("holdfast.v1.Admin"), adminHandlers(services));
   add(service("holdfast.v1.KV"), txnCallHandlers(services));
+  add(service("holdfast.v1.Queue"), queueHandlers(services));
   add(service("holdfast.v1.Keyspaces"), keyspaceHandlers(services));
   add(withoutLargeCopies(service("holdfast.v1.Session")), sessionHandlers(sessions, audit));
   methods.addService(service("grpc.health.v1.Health"), services.grpcHealth.handlers);

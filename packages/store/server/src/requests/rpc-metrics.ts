@@ -27,15 +27,18 @@ const CALL_BUCKETS: readonly number[] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.
 const DEFRAGMENT_BUCKETS = Array.from({ length: 13 }, (_, power) => 0.1 * 2 ** power);
 
 /** Methods that wait for other clients. Their calls are not measured as requests. */
-const WAITING: ReadonlySet<string> = new Set(["Lock", "Campaign"]);
+const WAITING: ReadonlySet<string> = new Set(["Lock", "Campaign", "Take"]);
 /** Reads that yield to other clients. They count for their client, but their time is no latency. */
 const BACKGROUND: ReadonlySet<string> = new Set(["MeasurePrefixes"]);
-/** What the methods do with keys. */
+/** What the methods do with keys or jobs. */
 const KINDS: ReadonlyMap<string, "read" | "write"> = new Map([
   ["Range", "read"],
   ["Put", "write"],
   ["DeleteRange", "write"],
   ["Txn", "write"],
+  ["Add", "write"],
+  ["Finish", "write"],
+  ["Fail", "write"],
 ]);
 
 /** A unary call whose duration is measured. */

@@ -26,7 +26,7 @@ const WATCH_PATIENCE_MS = 7_000;
 
 /** The SDK's sessions and the admin API report a lost quorum themselves. */
 const DATA_SERVICES =
-  /^\/(etcdserverpb\.(KV|Lease)|holdfast\.v1\.KV|v3lockpb\.Lock|v3electionpb\.Election)\//;
+  /^\/(etcdserverpb\.(KV|Lease)|holdfast\.v1\.(KV|Queue)|v3lockpb\.Lock|v3electionpb\.Election)\//;
 const WATCH = "/etcdserverpb.Watch/Watch";
 const KEEP_ALIVE = "/etcdserverpb.Lease/LeaseKeepAlive";
 

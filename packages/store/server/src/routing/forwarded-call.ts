@@ -36,6 +36,7 @@ const PROGRESS_REQUEST = Buffer.of(0x1a, 0);
 const PROGRESS_MS = 100;
 const SESSION = "/holdfast.v1.Session/Open";
 const OWN_TXN = "/holdfast.v1.KV/Txn";
+const TAKE = "/holdfast.v1.Queue/Take";
 /** Their responses do not begin with etcd's header. */
 const OWN_SERVICES = "/holdfast.";
 
@@ -54,6 +55,7 @@ export class ForwardedCall {
   #kept: object[] | undefined = [];
   #attempt: ForwardingAttempt | undefined;
   #shown: Hop["shown"];
+  #isHandedOver = false;
 
   constructor(path: string, call: RoutedCall, respond: Respond) {
     this.path = path;
@@ -67,6 +69,11 @@ export class ForwardedCall {
     return this.call.request !== undefined || this.#attempt === undefined;
   }
 
+  /** Whether the call may last long, and its client can continue it on another node. */
+  get isResumable(): boolean {
+    return this.call instanceof StreamCall || this.path === TAKE;
+  }
+
   /** Runs the call over a connection. Unless it has `ended`, the client has got nothing. */
   async run(
     connection: OutgoingConnection,
@@ -75,7 +82,7 @@ export class ForwardedCall {
   ): Promise<Attempt> {
     const { call } = this;
     this.#shown = shown;
-    if (call.cancelled) return "ended";
+    if (this.#endsEarly()) return "ended";
     const leftMs = Math.ceil(call.getDeadline() - Date.now());
     const timeout = leftMs > 0 && leftMs <= TIMEOUT_MS_MAX ? ["grpc-timeout", `${leftMs}m`] : [];
     const { budget } = call.connection;
@@ -97,10 +104,15 @@ export class ForwardedCall {
   }
 
   /**
-   * Ends a stream. Its watches first get their progress, so that they resume at a recent revision.
+   * Ends a resumable call. Watches first get their progress, so that they resume at a recent
+   * revision.
    */
   handOver(): void {
     const { call } = this;
+    if (this.path === TAKE) {
+      this.#isHandedOver = true;
+      this.#attempt?.close();
+    }
     if (!(call instanceof StreamCall)) return;
     if (this.path !== WATCH || call.readableEnded) return call.fail(STOPPED);
     this.#attempt?.requests.write(PROGRESS_REQUEST);
@@ -114,6 +126,12 @@ export class ForwardedCall {
       this.respond,
       failure.details === TOO_MANY_REQUESTS.details ? TOO_MANY_REQUESTS : failure,
     );
+  }
+
+  /** Returns whether the call needs no response of another node, and fails it after a handover. */
+  #endsEarly(): boolean {
+    if (this.#isHandedOver) this.fail(STOPPED);
+    return this.#isHandedOver || this.call.cancelled;
   }
 
   async #unary(
@@ -137,7 +155,7 @@ export class ForwardedCall {
       return "ended";
     }
     const { end = CONNECTION_LOST, isUnserved } = attempt;
-    if (call.cancelled) return "ended";
+    if (this.#endsEarly()) return "ended";
     if (isUnserved) return "unserved";
     if (end === CONNECTION_LOST) return "lost";
     if (end.details === STOPPED.details) return "stopped";

@@ -1,5 +1,5 @@
 import { status } from "@grpc/grpc-js";
-import { type CallStatus, StreamCall } from "@holdfast/grpc-http2";
+import type { CallStatus } from "@holdfast/grpc-http2";
 import type { Attempt, Destination, Hop, Node } from "@holdfast/replica-host";
 import type { ClientEdgeDeps } from "../client-services.ts";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
@@ -59,7 +59,7 @@ export class Forwarder {
     respond: Respond,
   ): void {
     const forwarded = new ForwardedCall(method.path, call, respond);
-    if (this.#isDraining && call instanceof StreamCall) return forwarded.fail(STOPPED);
+    if (this.#isDraining && forwarded.isResumable) return forwarded.fail(STOPPED);
     const ended = this.#node.router
       .forward(keyspace, {
         kind: kindOf(method, call),

@@ -12,7 +12,7 @@ import type { ClientServices } from "../client-services.ts";
  * until it is listed here.
  */
 const OF_A_KEYSPACE =
-  /\.(KV|Watch|Lease|Maintenance|Auth|Lock|Election|Session)\/|\.Cluster\/MemberList$|\.Admin\/(ListMembers|MoveLeader|ExplainHealing|DescribeNode|DescribeLoad|MeasurePrefixes)$/;
+  /\.(KV|Watch|Lease|Maintenance|Auth|Lock|Election|Queue|Session)\/|\.Cluster\/MemberList$|\.Admin\/(ListMembers|MoveLeader|ExplainHealing|DescribeNode|DescribeLoad|MeasurePrefixes)$/;
 /** What the cluster's root may call in every keyspace, to save it and to test its backup. */
 const FOR_BACKUPS = /\.Maintenance\/(Snapshot|Status|Hash|HashKV)$|\/(MemberList|DescribeNode)$/;
 /**

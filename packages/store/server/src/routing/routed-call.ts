@@ -71,8 +71,9 @@ export interface RoutedMethod {
 const ROUTES: readonly (readonly [CallKind, CallScope, string])[] = [
   ["read", "quorum", "Range LeaseTimeToLive LeaseLeases MemberList ListMembers Leader"],
   ["read", "quorum", "Authenticate AuthStatus UserGet UserList RoleGet RoleList"],
+  ["read", "quorum", "ListQueues ListDeadJobs"],
   ["read", "member", "Status MeasurePrefixes"],
-  ["claim", "quorum", "Lock Campaign"],
+  ["claim", "quorum", "Lock Campaign Take"],
   ["write", "stream", "Watch LeaseKeepAlive Observe"],
   ["write", "member", "Alarm Hash HashKV Snapshot Defragment MoveLeader"],
   ["write", "member", "DescribeNode DescribeLoad ExplainHealing StopNode"],

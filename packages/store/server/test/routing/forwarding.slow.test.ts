@@ -52,6 +52,21 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       expect(await clientAt(address, other).get(role)).toBeUndefined();
   });
 
+  test("a waiting worker gets a job of its keyspace", async () => {
+    const client = clientAt(address, choose("shop"));
+    const { ID: lease } = await client.call("Lease/LeaseGrant", { TTL: 600 });
+    const queue = { queue: role };
+    const taken = client.call("Queue/Take", { ...queue, lease, after: 0 });
+    await eventually(async () => (await client.call("Queue/ListQueues", queue)).queues.length > 0);
+
+    await post(address, "/v3/holdfast/queue/add", { ...queue, json: "1", id: "a" }, choose("shop"));
+
+    const { jobs, after } = await taken;
+    expect(jobs).toMatchObject([{ id: "a" }]);
+    await client.call("Queue/Finish", { ...queue, token: after });
+    expect((await clientAt(address).call("Queue/ListQueues")).queues).toEqual([]);
+  });
+
   test("a failed bound has its details in JSON", async () => {
     const key = btoa(`debt of the ${role}`);
     const add = (fields: object) =>

@@ -23,9 +23,9 @@ export function txnCallHandlers({ executor }: ClientServices): Methods<TxnCallHa
       rejection: ({ txn, result }) =>
         (result.kind === "failed" ? statusOfBounds(result, txn) : undefined) ??
         statusOfResult(result),
-      encode: ({ result }) => {
+      encode: ({ txn, result }) => {
         assert(result.kind === "txn", "the result of a transaction is a transaction");
-        return encodeTxnReply(result);
+        return encodeTxnReply(txn, result);
       },
     }),
   };
