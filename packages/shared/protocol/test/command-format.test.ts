@@ -1,10 +1,13 @@
 import {
   decodeBatch,
   decodeQueries,
+  decodeQueueResult,
   decodeRangeResults,
   decodeResults,
   encodeBatch,
   encodeQueries,
+  encodeQueueQuery,
+  encodeQueueResult,
   encodeRangeResults,
   encodeResults,
 } from "@holdfast/protocol/commands";
@@ -12,6 +15,8 @@ import {
   BATCHES,
   plain,
   QUERIES,
+  QUEUE_QUERIES,
+  QUEUE_RESULTS,
   RANGE_RESULTS,
   RESULTS,
   readGolden,
@@ -27,6 +32,18 @@ const FORMATS = [
     samples: RANGE_RESULTS,
     encode: encodeRangeResults,
     decode: decodeRangeResults,
+  },
+  {
+    file: "queue-queries.hex",
+    samples: QUEUE_QUERIES,
+    encode: encodeQueueQuery,
+    decode: decodeQueries,
+  },
+  {
+    file: "queue-results.hex",
+    samples: QUEUE_RESULTS,
+    encode: encodeQueueResult,
+    decode: decodeQueueResult,
   },
 ] as readonly {
   readonly file: string;

@@ -1,5 +1,15 @@
 import type { CommandBatch } from "@holdfast/protocol/commands";
-import { batch, del, put, txn, USERS_AND_ROLES } from "@holdfast/protocol/samples";
+import {
+  batch,
+  bytes,
+  del,
+  jobAdd,
+  jobClaim,
+  put,
+  queueChange,
+  txn,
+  USERS_AND_ROLES,
+} from "@holdfast/protocol/samples";
 
 /**
  * A log whose stored rows are compared with recorded ones: small and large values, a second
@@ -102,4 +112,29 @@ export const DEADLINE_LOG: readonly CommandBatch[] = [
 export const NONCE_LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),
   { ...batch(1, 1, [del("nothing")]), nonce: 0x0102_0304 },
+];
+
+/** The time of each entry of {@link QUEUE_LOG}. */
+export const QUEUE_LOG_MS = 1_800_000_000_000;
+/** The queue takes the first number, and the claims take the next ones. */
+const FIRST_TOKEN = QUEUE_LOG_MS * 1000 + 1;
+const TERMS = { action: "work", attemptsMax: 5, backoffMs: 100, timeoutMs: 9_000 } as const;
+
+/** A log that leaves a row in each section of a queue, a worker with a claim, and a payload. */
+export const QUEUE_LOG: readonly CommandBatch[] = [
+  batch(0, 0, [{ kind: "session-open" }]),
+  batch(1, 0, [
+    { kind: "lease-grant", id: 7n, ttlSeconds: 60 },
+    queueChange("q", { ...TERMS, lease: 7n, slots: 4 }),
+    jobAdd("q", "finished", { id: bytes("f"), idTtlSeconds: 60 }),
+    jobAdd("q", "dead", { id: bytes("d"), idTtlSeconds: 60 }),
+    jobAdd("q", "running", { group: bytes("g"), trace: bytes("t") }),
+    jobAdd("q", "returned"),
+    jobAdd("q", "grouped", { group: bytes("g") }),
+    jobAdd("q", "x".repeat(1024), { delayMs: 500 }),
+    queueChange("q", { action: "limit", runningMax: 1 }),
+    jobClaim("q", FIRST_TOKEN, "finish"),
+    jobClaim("q", FIRST_TOKEN + 1, "reject", "why"),
+    jobClaim("q", FIRST_TOKEN + 3, "return"),
+  ]),
 ];

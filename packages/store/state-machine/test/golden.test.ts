@@ -1,5 +1,5 @@
 import { FIRST_GROUP, fromByteString, type Row } from "@holdfast/base";
-import { type CommandBatch, encodeBatch } from "@holdfast/protocol/commands";
+import { type CommandBatch, datedEntry, encodeBatch } from "@holdfast/protocol/commands";
 import { readGolden } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
 import { StateMachine } from "../src/index.ts";
@@ -15,6 +15,8 @@ import {
   LISTS_LOG,
   LOG,
   NONCE_LOG,
+  QUEUE_LOG,
+  QUEUE_LOG_MS,
   TTL_LOG,
   USER_LOG,
 } from "./golden-samples.ts";
@@ -23,12 +25,14 @@ import type { TestStoreOptions } from "./test-store.ts";
 
 const goldenRows = (file: string) => [...readGolden(new URL(`golden/${file}`, import.meta.url))];
 
-function applied(log: readonly CommandBatch[], options: TestStoreOptions = {}) {
+function applied(log: readonly CommandBatch[], options: TestStoreOptions = {}, timeMs?: number) {
   const rows = new MemoryRows();
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows, ...options });
   rows.drive(machine.open());
   for (const [at, batch] of log.entries()) {
-    rows.drive(machine.apply({ index: at + 1, term: 3, payload: encodeBatch(batch) }));
+    const bytes = encodeBatch(batch);
+    const payload = timeMs === undefined ? bytes : datedEntry(bytes, { timeMs, offsetMs: 0 });
+    rows.drive(machine.apply({ index: at + 1, term: 3, payload }));
   }
   const collect = (): boolean => {
     const part = rows.read(machine.planCollection());
@@ -116,6 +120,12 @@ test("the rows of a log with lists of versions never change", () => {
 
 test("the rows of a log with a nonce never change", () => {
   expect(inHex(applied(NONCE_LOG).rows.published.all())).toEqual(goldenRows("nonce-rows.hex"));
+});
+
+test("the rows of a log with a queue never change", () => {
+  const { rows } = applied(QUEUE_LOG, {}, QUEUE_LOG_MS);
+
+  expect(inHex(rows.published.all())).toEqual(goldenRows("queue-rows.hex"));
 });
 
 test("the rows of marked garbage never change", () => {

@@ -4,12 +4,13 @@ import type {
   DeleteRangeOperation,
   LeaseOperation,
   Operation,
+  QueueChange,
   RangeQuery,
   TxnBranchOperation,
   TxnOperation,
 } from "@holdfast/protocol/commands";
 import * as fc from "fast-check";
-import { bytes, del, put, queryOf } from "./builders.ts";
+import { bytes, del, jobAdd, jobClaim, put, queryOf, queueChange } from "./builders.ts";
 
 /** Few keys, so that operations overlap. With zero and high bytes, to test the order. */
 export const keys: fc.Arbitrary<ByteString> = fc.constantFrom<ByteString[]>(
@@ -237,4 +238,47 @@ export const operations: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 6, arbitrary: txns },
   { weight: 1, arbitrary: compactions },
   { weight: 4, arbitrary: leaseOperations },
+);
+
+const jobMs = fc.constantFrom(0, 1, 1_000, 2 ** 33);
+const jobField = fc.constantFrom("", "a", "\0", "f".repeat(255)).map(bytes);
+
+const queueChanges: fc.Arbitrary<QueueChange> = fc.oneof(
+  fc.record({
+    action: fc.constant("work" as const),
+    lease: leaseIds,
+    slots: fc.nat({ max: 1024 }),
+    attemptsMax: fc.integer({ min: 1, max: 1_000_000 }),
+    backoffMs: jobMs,
+    timeoutMs: jobMs.map((ms) => ms + 1),
+  }),
+  fc.constantFrom<QueueChange[]>({ action: "pause" }, { action: "resume" }, { action: "clear" }),
+  fc.record({ action: fc.constant("limit" as const), runningMax: fc.maxSafeNat() }),
+  fc.record({ action: fc.constantFrom("retry", "delete"), id: jobField, cursor: jobField }),
+);
+
+/** Valid operations on queues. Their tokens are random, so they suit codecs and not a state. */
+export const queueOperations: fc.Arbitrary<Operation & TxnBranchOperation> = fc.oneof(
+  fc
+    .tuple(
+      keys,
+      values,
+      fc.record({
+        id: keys.map(bytes),
+        idTtlSeconds: fc.nat({ max: 86_400 }),
+        group: jobField,
+        delayMs: jobMs,
+        trace: jobField,
+      }),
+    )
+    .map((fields) => jobAdd(...fields)),
+  fc
+    .tuple(
+      keys,
+      fc.maxSafeNat().map((token) => Math.max(1, token)),
+      fc.constantFrom("check", "start", "finish", "fail", "reject", "return", "postpone"),
+      values,
+    )
+    .map((fields) => jobClaim(...fields)),
+  fc.tuple(keys, queueChanges).map((fields) => queueChange(...fields)),
 );

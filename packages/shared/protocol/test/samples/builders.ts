@@ -1,10 +1,15 @@
 import { type ByteString, fromByteString, toByteString } from "@holdfast/base";
 import {
+  type ClaimAction,
   type Compare,
   type DeleteRangeOperation,
+  type JobAddOperation,
+  type JobClaimOperation,
   type KeyValue,
   type PutOperation,
   pointQuery,
+  type QueueChange,
+  type QueueOperation,
   type RangeOperation,
   type RangeQuery,
   type TxnBranchOperation,
@@ -63,6 +68,29 @@ export function txn(
   failure: readonly TxnBranchOperation[] = [],
 ): TxnOperation {
   return { kind: "txn", compares, success, failure };
+}
+
+export function jobAdd(
+  queue: ByteString,
+  payload: ByteString,
+  options: Partial<JobAddOperation> = {},
+): JobAddOperation {
+  const plainJob = { idTtlSeconds: 0, group: bytes(""), delayMs: 0, trace: bytes("") };
+  const job = { queue: bytes(queue), payload: bytes(payload), id: bytes("id") };
+  return { kind: "job-add", ...job, ...plainJob, ...options };
+}
+
+export function jobClaim(
+  queue: ByteString,
+  token: number,
+  action: ClaimAction,
+  error: ByteString = "",
+): JobClaimOperation {
+  return { kind: "job-claim", queue: bytes(queue), token, action, error: bytes(error) };
+}
+
+export function queueChange(queue: ByteString, change: QueueChange): QueueOperation {
+  return { kind: "queue", queue: bytes(queue), change };
 }
 
 export function compareNumber(

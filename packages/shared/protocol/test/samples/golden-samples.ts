@@ -6,6 +6,8 @@ import {
   type KeyValue,
   type Operation,
   type OperationResult,
+  type QueueQuery,
+  type QueueQueryResult,
   type RangeOutcome,
   type RangeQuery,
 } from "@holdfast/protocol/commands";
@@ -14,8 +16,11 @@ import {
   compareNumber,
   compareValue,
   del,
+  jobAdd,
+  jobClaim,
   put,
   queryOf,
+  queueChange,
   range,
   sessionId,
   txn,
@@ -164,6 +169,29 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     { ...del("a", "b"), sparesClaims: true },
     { ...del("a", "", true), sparesClaims: true },
   ]),
+  jobs: batch(4, 3, [
+    jobAdd("q", "1"),
+    jobAdd("q", "", { idTtlSeconds: 60, group: bytes("g"), delayMs: 2 ** 33, trace: bytes("t") }),
+    ...(["check", "start", "finish", "return", "postpone"] as const).map((action) =>
+      jobClaim("q", 2 ** 50, action),
+    ),
+    jobClaim("q", 1, "fail", "why"),
+    jobClaim("q", 1, "reject", "why"),
+  ]),
+  queues: batch(4, 3, [
+    ...(
+      [
+        { action: "work", lease: -7n, slots: 1, attemptsMax: 2, backoffMs: 3, timeoutMs: 2 ** 33 },
+        { action: "pause" },
+        { action: "resume" },
+        { action: "limit", runningMax: 9 },
+        { action: "retry", id: bytes("id"), cursor: bytes("") },
+        { action: "delete", id: bytes(""), cursor: bytes("c") },
+        { action: "clear" },
+      ] as const
+    ).map((change) => queueChange("q", change)),
+    txn([], [jobAdd("q", "1"), jobClaim("q", 1, "finish"), queueChange("q", { action: "pause" })]),
+  ]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
@@ -306,6 +334,63 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
     { kind: "failed", revision: 4, failure: { reason: "no-later-key" } },
   ],
   "sequence-reused": [{ kind: "failed", revision: 4, failure: { reason: "sequence-reused" } }],
+  queues: [
+    { kind: "job-add", revision: 4, isNew: true },
+    { kind: "job-claim", revision: 5_000_000_000 },
+    { kind: "queue", revision: 4, count: 256, cursor: bytes("c") },
+    { kind: "failed", revision: 4, failure: { reason: "claim-lost" } },
+    { kind: "failed", revision: 4, failure: { reason: "too-many-queues" } },
+    {
+      kind: "txn",
+      revision: 4,
+      succeeded: true,
+      responses: [
+        { kind: "job-add", revision: 4, isNew: false },
+        { kind: "job-claim", revision: 4 },
+        { kind: "queue", revision: 4, count: 0, cursor: bytes("") },
+      ],
+    },
+  ],
+};
+
+const OF_QUEUE = { kind: "queue-query", key: bytes("q") } as const;
+
+export const QUEUE_QUERIES: Readonly<Record<string, QueueQuery>> = {
+  queues: { ...OF_QUEUE, of: "queues", rangeEnd: bytes("r") },
+  dead: { ...OF_QUEUE, of: "dead", cursor: bytes("c") },
+  claims: { ...OF_QUEUE, of: "claims", lease: -7n, after: 2 ** 50 },
+};
+
+const JOB = {
+  id: bytes("id"),
+  group: bytes("g"),
+  payload: bytes("1"),
+  attempt: 2,
+  addedAtMs: 1_800_000_000_000,
+};
+
+export const QUEUE_RESULTS: Readonly<Record<string, QueueQueryResult>> = {
+  queues: {
+    of: "queues",
+    queues: [
+      {
+        ...{ name: bytes("q"), isPaused: true, ready: 1, delayed: 2, running: 3, dead: 4 },
+        ...{ workers: 5, slots: 6, runningMax: 7, oldestAgeMs: 8 },
+        ...{ added: 2 ** 33, finished: 10, failed: 11 },
+      },
+    ],
+    more: false,
+  },
+  dead: {
+    of: "dead",
+    jobs: [{ ...JOB, error: bytes("why"), diedAtMs: 1_800_000_000_010 }],
+    cursor: bytes("c"),
+  },
+  claims: {
+    of: "claims",
+    jobs: [{ ...JOB, token: 2 ** 50, trace: bytes("t"), isSuspect: true }],
+    isRegistered: true,
+  },
 };
 
 export const RANGE_RESULTS: Readonly<Record<string, readonly RangeOutcome[]>> = {

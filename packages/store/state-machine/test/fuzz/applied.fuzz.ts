@@ -4,15 +4,17 @@ import { datedEntry, encodeBatch, MalformedCommandError } from "@holdfast/protoc
 import { BATCHES, put, queryOf, sessionId } from "@holdfast/protocol/samples";
 import { CorruptRowError } from "../../src/index.ts";
 import { NewerStateError } from "../../src/rows/meta-row.ts";
-import { COMPACTION, LOG } from "../golden-samples.ts";
+import { COMPACTION, LOG, QUEUE_LOG } from "../golden-samples.ts";
 import { SortedRows } from "../memory-rows.ts";
 import { TestStore } from "../test-store.ts";
 
 const ENTRIES_EACH = 6;
-const batches = [...Object.values(BATCHES), ...LOG, COMPACTION].flatMap((batch, at) => {
-  const bytes = encodeBatch({ ...batch, session: sessionId(1) });
-  return [bytes, datedEntry(bytes, { timeMs: at * 60_000, offsetMs: -at })];
-});
+const batches = [...Object.values(BATCHES), ...LOG, ...QUEUE_LOG, COMPACTION].flatMap(
+  (batch, at) => {
+    const bytes = encodeBatch({ ...batch, session: sessionId(1) });
+    return [bytes, datedEntry(bytes, { timeMs: at * 60_000, offsetMs: -at })];
+  },
+);
 
 /** Only an unknown version may stop a member, because a newer build may know it. */
 function isUnknownVersion(failure: unknown): boolean {

@@ -11,15 +11,17 @@ import { decodeCollection, encodeCollection } from "../../src/rows/collection-ro
 import { decodeCurrent, encodeCurrent } from "../../src/rows/current-row.ts";
 import { decodeEarlierVersions } from "../../src/rows/earlier-versions.ts";
 import { decodeHistory } from "../../src/rows/history-row.ts";
+import { decodeJob, encodeJob, SECTIONS } from "../../src/rows/job-row.ts";
 import { decodeLease, encodeLease } from "../../src/rows/lease-row.ts";
 import { decodeLimits, encodeLimits } from "../../src/rows/limits-row.ts";
 import { decodeMeta, encodeMeta, NewerStateError } from "../../src/rows/meta-row.ts";
 import { decodePage, encodePage } from "../../src/rows/page-row.ts";
+import { decodeQueue, decodeWorker, encodeQueue, encodeWorker } from "../../src/rows/queue-row.ts";
 import { CorruptRowError } from "../../src/rows/row-decoder.ts";
 import { RowEncoder } from "../../src/rows/row-encoder.ts";
 import { rowLayout } from "../../src/rows/row-layout.ts";
 import { decodeSessionHead, encodeSessionHead } from "../../src/rows/session-row.ts";
-import { LISTS_LOG, LOG } from "../golden-samples.ts";
+import { LISTS_LOG, LOG, QUEUE_LOG, QUEUE_LOG_MS } from "../golden-samples.ts";
 import { TestStore } from "../test-store.ts";
 
 const rejections = [CorruptRowError];
@@ -30,11 +32,20 @@ const layout = rowLayout(1);
 const encoder = new RowEncoder();
 
 /** The rows with this key prefix that a log creates, without their keys. */
-function rowsOf(prefix: string): readonly Uint8Array[] {
+function rowsOf(prefix: string, isWanted = (_key: string) => true): readonly Uint8Array[] {
   const store = TestStore.withSession({ earlierBytesMax: 8 });
   for (const { operations } of [...LOG, ...LISTS_LOG]) store.send(operations);
-  const found = store.rows.published.all().filter(({ key }) => key.startsWith(prefix));
+  store.timeMs = QUEUE_LOG_MS;
+  for (const { operations } of QUEUE_LOG) store.send(operations);
+  const found = store.rows.published
+    .all()
+    .filter(({ key }) => key.startsWith(prefix) && isWanted(key));
   return found.map(({ value }) => value);
+}
+
+function holdsJob(key: string): boolean {
+  const { line, delayed, grouped, dead } = SECTIONS;
+  return (line + delayed + grouped + dead).includes(key.charAt(layout.jobPrefix.length + 8));
 }
 
 /** Everything that can be read from a block. */
@@ -83,7 +94,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
     name: "block-row",
     inputCount,
     rejections,
-    examples: rowsOf(layout.blockPrefix),
+    examples: rowsOf(layout.blockPrefix, (key) => key < layout.blockEnd),
     read: readBlock,
   }),
   bytesTarget({
@@ -122,6 +133,30 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
     ],
     read: decodeLease,
     write: (lease) => encodeLease(encoder, lease),
+  }),
+  bytesTarget({
+    name: "queue-row",
+    inputCount,
+    rejections,
+    examples: rowsOf(layout.queuePrefix),
+    read: decodeQueue,
+    write: (queue) => encodeQueue(encoder, queue),
+  }),
+  bytesTarget({
+    name: "worker-row",
+    inputCount,
+    rejections,
+    examples: rowsOf(layout.workerPrefix),
+    read: decodeWorker,
+    write: (worker) => encodeWorker(encoder, worker),
+  }),
+  bytesTarget({
+    name: "job-row",
+    inputCount,
+    rejections,
+    examples: rowsOf(layout.jobPrefix, holdsJob),
+    read: decodeJob,
+    write: (job) => encodeJob(encoder, job),
   }),
   bytesTarget({
     name: "limits-row",

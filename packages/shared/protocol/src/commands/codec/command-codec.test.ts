@@ -11,6 +11,7 @@ import {
   operations,
   plain,
   put,
+  queueOperations,
   RESULTS,
   sessionId,
   txn,
@@ -23,7 +24,7 @@ const batches: fc.Arbitrary<CommandBatch> = fc.record({
   session: fc.uint8Array({ minLength: 16, maxLength: 16 }),
   firstSequence: fc.maxSafeNat().map((sequence) => Math.max(0, sequence - 10)),
   ackedBelow: fc.maxSafeNat(),
-  operations: fc.array(operations, { maxLength: 5 }),
+  operations: fc.array(fc.oneof(operations, operations, queueOperations), { maxLength: 5 }),
 });
 
 test("decodes what it encoded", async () => {
