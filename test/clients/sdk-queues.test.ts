@@ -169,6 +169,29 @@ test("the queue's concurrency applies to all workers together, and a pause stops
   await until({ running: 4 });
 });
 
+test("a worker prefetches short jobs, and gives them back in order when one is slow", async () => {
+  const [seen, slow] = [[] as unknown[], Promise.withResolvers<void>()];
+  const slots = async () => (await queue.status()).slots;
+  const handle = ({ payload, attempt }: Job) => {
+    if (payload !== "short") seen.push([payload, attempt]);
+    return payload === "slow" ? slow.promise : undefined;
+  };
+  await using _worker = queue.work(handle);
+  await eventually(async () => {
+    await addAll(...Array(100).fill("short"));
+    await until({});
+    return (await slots()) > 1;
+  });
+
+  await addAll("slow", 1, 2, 3);
+  await until({ ready: 3, running: 1 });
+  expect(await slots()).toBe(1);
+  slow.resolve();
+
+  await until({});
+  expect(seen).toEqual(["slow", 1, 2, 3].map((payload) => [payload, 1]));
+});
+
 describe("a dead job", () => {
   test("keeps its payload and error after its last attempt, until it is retried", async () => {
     const attempts: number[] = [];

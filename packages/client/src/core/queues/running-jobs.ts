@@ -1,7 +1,6 @@
-import type { Millis } from "@holdfast/protocol/runtime";
+import type { Clock, Millis } from "@holdfast/protocol/runtime";
 import { RequestError, rejected } from "../base/request-error.ts";
 import { DeadlineTimer } from "../calls/call.ts";
-import type { Connection } from "../connection/connection.ts";
 import type { JobRun } from "./job-run.ts";
 
 export interface RunLimits {
@@ -9,29 +8,39 @@ export interface RunLimits {
   readonly timeoutMs: Millis;
 }
 
-/** Runs a function after those of the earlier calls have ended. */
-export type Exclusively = (run: () => Promise<void>) => Promise<void>;
+export interface RunEvents {
+  /** Runs a function after those of the earlier calls. A client runs one suspect at a time. */
+  exclusively(run: () => Promise<void>): Promise<void>;
+  /** Called when a handler has given up its place. */
+  freed(runMs: Millis, payloadBytes: number): void;
+}
 
-/** Starts the claimed jobs of a worker in order, within its concurrency, and times them out. */
+/** The jobs that a worker has started. It times them out. */
 export class RunningJobs<Payload> {
-  readonly #connection: Connection;
+  readonly #clock: Clock;
   readonly #limits: RunLimits;
-  readonly #exclusively: Exclusively;
+  readonly #events: RunEvents;
   readonly #timer: DeadlineTimer;
-  #waiting: JobRun<Payload>[] = [];
-  /** The runs whose handler occupies a slot, each with the function that frees it. */
-  readonly #slots = new Map<JobRun<Payload>, () => void>();
-  /** The runs that occupy a slot, or have yet to report their outcome. */
+  /** The runs that count against the concurrency, each with the function that ends that. */
+  readonly #handlers = new Map<JobRun<Payload>, () => void>();
+  /** Those runs, and the ones that have yet to report their outcome. */
   readonly #open = new Set<JobRun<Payload>>();
   #idle: PromiseWithResolvers<void> | undefined;
   #isStopped = false;
 
-  /** @param exclusively for suspects, of which a client runs only one at a time */
-  constructor(connection: Connection, limits: RunLimits, exclusively: Exclusively) {
-    this.#connection = connection;
+  constructor(clock: Clock, limits: RunLimits, events: RunEvents) {
+    this.#clock = clock;
     this.#limits = limits;
-    this.#exclusively = exclusively;
-    this.#timer = new DeadlineTimer(connection.deps.clock, (now) => this.#timeOut(now));
+    this.#events = events;
+    this.#timer = new DeadlineTimer(clock, (now) => this.#timeOut(now));
+  }
+
+  get hasRoom(): boolean {
+    return this.#handlers.size < this.#limits.concurrency;
+  }
+
+  get openCount(): number {
+    return this.#open.size;
   }
 
   /** Resolves when no run is open; `undefined` if none is. */
@@ -45,45 +54,31 @@ export class RunningJobs<Payload> {
     return this.#open.values().some((run) => run.isEnclosing);
   }
 
-  add(runs: readonly JobRun<Payload>[]): void {
-    this.#waiting.push(...runs);
-    this.#startWaiting();
+  start(run: JobRun<Payload>): void {
+    this.#open.add(run);
+    if (run.claimed.isSuspect) this.#startSuspect(run);
+    else this.#start(run, () => this.#free(run));
   }
 
-  /** Starts no further jobs. */
+  /** Starts no suspect that still waits for those of other workers. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  takeWaiting(): readonly JobRun<Payload>[] {
-    return this.#waiting.splice(0);
-  }
-
-  /** Tells all handlers to stop. They keep their slots until they return, or until `abandon`. */
+  /** Tells all handlers to stop. They count as running until they return, or until `abandon`. */
   abort(reason: RequestError): void {
-    this.#waiting = [];
     for (const run of this.#open) run.abort(reason);
   }
 
   abandon(): void {
-    for (const free of [...this.#slots.values()]) free();
+    for (const free of [...this.#handlers.values()]) free();
     for (const run of [...this.#open]) this.#close(run);
     this.#timer.stop();
   }
 
-  #startWaiting(): void {
-    while (!this.#isStopped && this.#slots.size < this.#limits.concurrency) {
-      const run = this.#waiting.shift();
-      if (run === undefined) return;
-      this.#open.add(run);
-      if (run.claimed.isSuspect) this.#startSuspect(run);
-      else this.#start(run, () => this.#free(run));
-    }
-  }
-
   #start(run: JobRun<Payload>, free: () => void): void {
-    this.#slots.set(run, free);
-    run.deadline = this.#connection.deps.clock.now() + this.#limits.timeoutMs;
+    this.#handlers.set(run, free);
+    run.deadline = this.#clock.now() + this.#limits.timeoutMs;
     this.#timer.add(run.deadline);
     void run.run(free).then(() => this.#close(run));
   }
@@ -95,8 +90,8 @@ export class RunningJobs<Payload> {
       this.#free(run);
       ended.resolve();
     };
-    this.#slots.set(run, free);
-    void this.#exclusively(async () => {
+    this.#handlers.set(run, free);
+    void this.#events.exclusively(async () => {
       const isStarted =
         !this.#isStopped && run.fence.loss === undefined && (await run.send("start"));
       if (isStarted) this.#start(run, free);
@@ -109,7 +104,9 @@ export class RunningJobs<Payload> {
   }
 
   #free(run: JobRun<Payload>): void {
-    if (this.#slots.delete(run)) this.#startWaiting();
+    if (!this.#handlers.delete(run)) return;
+    const runMs = this.#clock.now() - run.deadline + this.#limits.timeoutMs;
+    this.#events.freed(Math.max(0, runMs), run.claimed.payload.length);
   }
 
   #close(run: JobRun<Payload>): void {
@@ -118,16 +115,16 @@ export class RunningJobs<Payload> {
     this.#idle = undefined;
   }
 
-  /** A handler that hangs loses its slot too, or the worker would soon have none. */
+  /** A handler that hangs stops counting too, or the worker would soon have no room. */
   #timeOut(now: Millis): Millis {
-    for (const [run, free] of [...this.#slots]) {
+    for (const [run, free] of [...this.#handlers]) {
       if (run.deadline > now) continue;
       const message = `the job timed out after ${this.#limits.timeoutMs} ms; raise the worker's timeoutMs if it needs longer`;
       const error = new RequestError(rejected("TIMEOUT", message));
       void run.fail(error, "fail", error).then(() => this.#close(run));
       free();
     }
-    return this.#slots
+    return this.#handlers
       .keys()
       .reduce((ms, run) => Math.min(ms, run.deadline), Number.POSITIVE_INFINITY);
   }

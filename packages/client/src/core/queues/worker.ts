@@ -1,11 +1,5 @@
-import {
-  ATTEMPTS_MAX,
-  JOB_DEFAULTS,
-  WORKER_SLOTS_MAX,
-  type WorkerTerms,
-} from "@holdfast/protocol/commands";
+import { ATTEMPTS_MAX, JOB_DEFAULTS, WORKER_SLOTS_MAX } from "@holdfast/protocol/commands";
 import { type Millis, messageOf } from "@holdfast/protocol/runtime";
-import { onAbort } from "../base/abort-signals.ts";
 import {
   COUNT,
   checkFields,
@@ -19,15 +13,16 @@ import {
 import { hasCode, isOutage, RequestError, rejected } from "../base/request-error.ts";
 import { TIMEOUT } from "../calls/call.ts";
 import { textOf } from "../calls/entry.ts";
-import { resultError } from "../calls/operation-response.ts";
 import { toTtlSeconds } from "../calls/operations.ts";
 import { within } from "../calls/waiting.ts";
 import { Backoff } from "../connection/backoff.ts";
 import type { ClientLeases } from "../leases/client-leases.ts";
-import { LEASE_TTL_SECONDS, type Lease } from "../leases/lease.ts";
+import { LEASE_TTL_SECONDS } from "../leases/lease.ts";
 import type { ClientWorkers } from "./client-workers.ts";
 import { JOB_MS } from "./job-format.ts";
-import { JobRun, REPORT_TIMEOUT_MS, type RunContext } from "./job-run.ts";
+import { type JobRun, REPORT_TIMEOUT_MS, type RunContext } from "./job-run.ts";
+import { Prefetch } from "./prefetch.ts";
+import { Registration, type RegistrationDeps } from "./registration.ts";
 import { RunningJobs } from "./running-jobs.ts";
 
 export interface WorkerOptions {
@@ -92,8 +87,6 @@ export interface WorkerDeps<Payload> extends Omit<RunContext<Payload>, "report">
 }
 
 const CLOSE_MS: Millis = 30_000;
-/** A node ends a wait for claims much earlier. */
-const TAKE_TIMEOUT_MS: Millis = 30_000;
 
 /**
  * Runs the jobs that the cluster assigns to it, until it or its client is closed. It outlasts
@@ -101,16 +94,13 @@ const TAKE_TIMEOUT_MS: Millis = 30_000;
  */
 export class Worker implements AsyncDisposable {
   readonly #deps: WorkerDeps<unknown>;
-  readonly #context: RunContext<unknown>;
-  readonly #terms: WorkerTerms;
+  readonly #parts: RegistrationDeps;
   readonly #ttlSeconds: number;
   readonly #onError: WorkerOptions["onError"];
   readonly #jobs: RunningJobs<unknown>;
   readonly #stop = new AbortController();
   readonly #warned = new Set<string>();
-  #lease: Lease | undefined;
-  /** Whether the cluster has stopped assigning jobs, so that a returned one goes elsewhere. */
-  #isDraining = false;
+  #registration: Registration | undefined;
   #closing: Promise<void> | undefined;
 
   /** @internal */
@@ -119,17 +109,31 @@ export class Worker implements AsyncDisposable {
     const { backoffMs = JOB_DEFAULTS.backoffMs, timeoutMs = JOB_DEFAULTS.timeoutMs } = options;
     const { connection, workers } = deps;
     this.#deps = deps;
-    this.#context = { ...deps, report: (error, run) => this.#report(error, run) };
     this.#ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
     this.#onError = options.onError;
-    this.#terms = {
-      slots: concurrency,
+    const terms = {
       attemptsMax,
       backoffMs: Math.ceil(backoffMs),
       // The handler must be told to stop before the cluster gives its job to another.
       timeoutMs: Math.ceil(timeoutMs) + Math.min(this.#ttlSeconds * 1000, REPORT_TIMEOUT_MS),
     };
-    this.#jobs = new RunningJobs(connection, { concurrency, timeoutMs }, workers.exclusively);
+    const prefetch = new Prefetch(concurrency);
+    this.#jobs = new RunningJobs(
+      connection.deps.clock,
+      { concurrency, timeoutMs },
+      {
+        exclusively: workers.exclusively,
+        freed: (runMs, payloadBytes) => {
+          prefetch.ran(runMs, payloadBytes);
+          this.#registration?.startWaiting();
+        },
+      },
+    );
+    const context: RunContext<unknown> = {
+      ...deps,
+      report: (error, run) => this.#report(error, run),
+    };
+    this.#parts = { context, terms, prefetch, jobs: this.#jobs };
     workers.open.add(this);
     connection.functions.outside(() => void this.#work());
   }
@@ -155,29 +159,16 @@ export class Worker implements AsyncDisposable {
     const { connection, workers } = this.#deps;
     this.#stop.abort();
     this.#jobs.stop();
-    const [lease, idle] = [this.#lease, this.#jobs.idle];
-    if (lease !== undefined && idle !== undefined) {
-      // If this fails, the revocation returns the same jobs, only later.
-      this.#drain(lease).catch(() => undefined);
-      await within(connection.deps.clock, timeoutMs, idle, connection.closed);
-    }
+    const [registration, idle] = [this.#registration, this.#jobs.idle];
+    registration?.close({ release: idle !== undefined });
+    if (idle !== undefined) await within(connection.deps.clock, timeoutMs, idle, connection.closed);
     this.#jobs.abort(
       new RequestError(rejected("CLOSED", "the worker was closed before the job ended")),
     );
     this.#jobs.abandon();
     // If the revocation fails, the lease expires.
-    await lease?.revoke().catch(() => undefined);
+    await registration?.lease.revoke().catch(() => undefined);
     workers.open.delete(this);
-  }
-
-  async #drain(lease: Lease): Promise<void> {
-    await this.#register(lease, 0);
-    this.#isDraining = true;
-    this.#returnWaiting();
-  }
-
-  #returnWaiting(): void {
-    for (const run of this.#jobs.takeWaiting()) void run.send("return");
   }
 
   async #work(): Promise<void> {
@@ -204,11 +195,9 @@ export class Worker implements AsyncDisposable {
     // A full store still grants the leases of claims.
     const lease = await leases.grant({ id: leases.newClaimId(), ttlSeconds, signal }, "revoke");
     if (signal.aborted) return lease.lose("the worker was closed");
-    this.#lease = lease;
-    onAbort(lease.lost, () => this.#jobs.abort(lease.lost.reason));
+    this.#registration = new Registration(lease, this.#parts);
     try {
-      await this.#register(lease, this.#terms.slots);
-      await this.#take(lease);
+      await this.#registration.serve();
     } catch (error) {
       if (!lease.lost.aborted) throw error;
     } finally {
@@ -220,36 +209,6 @@ export class Worker implements AsyncDisposable {
           await within(connection.deps.clock, ttlSeconds * 1000, idle, signal);
         this.#jobs.abandon();
       }
-    }
-  }
-
-  async #register(lease: Lease, slots: number): Promise<void> {
-    const { connection, format } = this.#deps;
-    const change = { action: "work", lease: lease.id, ...this.#terms, slots } as const;
-    const operation = { kind: "queue", queue: format.wholeName, change } as const;
-    const result = await connection.writeUntraced(operation, { signal: lease.lost });
-    if (result.kind !== "queue") throw resultError(result, "queue");
-  }
-
-  /** Returns if the cluster has removed the worker, as a recovery does. */
-  async #take(lease: Lease): Promise<void> {
-    const { connection, format } = this.#deps;
-    const backoff = new Backoff(connection.deps, "a worker");
-    const signal = lease.lost;
-    const terms = { signal, timeoutMs: TAKE_TIMEOUT_MS, serializable: true };
-    const query = {
-      kind: "queue-query",
-      of: "claims",
-      key: format.wholeName,
-      lease: lease.id,
-    } as const;
-    for (let after = 0; ;) {
-      const take = () => connection.readQueue({ ...query, after }, terms);
-      const { jobs, isRegistered } = await backoff.outlast(take, signal);
-      if (!isRegistered || signal.aborted) return;
-      after = jobs.at(-1)?.token ?? after;
-      this.#jobs.add(jobs.map((claimed) => new JobRun(claimed, lease, this.#context)));
-      if (this.#isDraining) this.#returnWaiting();
     }
   }
 

@@ -8,10 +8,11 @@ import type {
 import type { RevisionWriter } from "../apply/revision-writer.ts";
 import { rangeOfKey } from "../auth/access.ts";
 import { none, type OperationRules } from "../operation-rules.ts";
-import { dispatch, takeReturned } from "../queues/claims.ts";
+import { dispatch, endClaim, takeReturned } from "../queues/claims.ts";
 import { endJob, makeReady, needRow, takeDelayed, takeJob } from "../queues/jobs.ts";
 import { type Queue, type QueueTable, workerItems } from "../queues/queue-table.ts";
 import { deadBounds, type JobRecord, lineKey } from "../rows/job-row.ts";
+import { uint64Key } from "../rows/row-layout.ts";
 
 /** The jobs that one operation retries or deletes. Other writes wait for it. */
 const PAGE_JOBS = 256;
@@ -74,6 +75,7 @@ export function queueFailure(
 function* applyChange(table: QueueTable, queue: Queue, change: QueueChange): Steps<Page> {
   if ("cursor" in change) return yield* actOnDead(table, queue, change);
   if (change.action === "clear") return yield* clear(table, queue);
+  if (change.action === "release") return yield* release(table, queue, change);
   if (change.action === "work") register(table, queue, change);
   else if (change.action === "limit") queue.state.runningMax = change.runningMax;
   else queue.state.isPaused = change.action === "pause" ? 1 : 0;
@@ -84,6 +86,17 @@ function register(table: QueueTable, queue: Queue, change: Change<"work">): void
   const { lease, slots, attemptsMax, backoffMs, timeoutMs } = change;
   const worker = table.setWorker(queue, lease, { slots, attemptsMax, backoffMs, timeoutMs });
   if (slots === 0 && worker.claims.length === 0) table.removeWorker(worker);
+}
+
+function* release(
+  table: QueueTable,
+  queue: Queue,
+  { lease, after }: Change<"release">,
+): Steps<Page> {
+  const worker = table.workersOf(lease).find((one) => one.queue === queue);
+  const claims = worker?.claims.filter(({ token }) => token > after) ?? [];
+  for (const claim of claims) yield* endClaim(table, claim, "return", NO_BYTES);
+  return { count: claims.length, cursor: fromByteString(uint64Key(table.nextNumber())) };
 }
 
 function* actOnDead(

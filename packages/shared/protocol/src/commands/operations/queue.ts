@@ -32,6 +32,8 @@ export interface WorkerTerms {
 export type QueueChange =
   /** Registers the worker with this lease, or changes its terms. */
   | ({ readonly action: "work"; readonly lease: bigint } & WorkerTerms)
+  /** Returns the worker's claims with a token above `after` to the queue. No attempt is counted. */
+  | { readonly action: "release"; readonly lease: bigint; readonly after: number }
   | { readonly action: "pause" | "resume" }
   /** Limits the running jobs of all workers together; 0: no limit. */
   | { readonly action: "limit"; readonly runningMax: number }
@@ -49,12 +51,24 @@ export interface QueueOperation {
 export interface QueueResult extends RevisionResult<"queue"> {
   /** The jobs that were retried or deleted. */
   readonly count: number;
-  /** Not empty if the operation must be repeated, with this cursor if it takes one. */
+  /**
+   * Not empty if the operation must be repeated, with this cursor if it takes one. For `release`, a
+   * number in 8 bytes that is above the released tokens, and below all later ones.
+   */
   readonly cursor: Uint8Array;
 }
 
 /** Encoded as the position in this list. */
-const ACTIONS = ["work", "pause", "resume", "limit", "retry", "delete", "clear"] as const;
+const ACTIONS = [
+  "work",
+  "pause",
+  "resume",
+  "limit",
+  "retry",
+  "delete",
+  "clear",
+  "release",
+] as const;
 
 /** A cursor is the length of an id, the id, and a number. */
 const CURSOR_BYTES_MAX: number = 1 + JOB_FIELD_BYTES_MAX + 8;
@@ -88,6 +102,7 @@ export const QUEUE: OperationFormat<QueueOperation, QueueResult> = queueFormat({
 
 function changeFields(change: QueueChange): MessageField[] {
   if (change.action === "limit") return [wholeNumber(change.runningMax)];
+  if (change.action === "release") return [wholeBigint(change.lease), wholeNumber(change.after)];
   if ("id" in change) return [change.id, change.cursor];
   if (change.action !== "work") return [];
   const { lease, slots, attemptsMax, backoffMs, timeoutMs } = change;
@@ -106,6 +121,9 @@ function readChange(fields: Fields): QueueChange {
         backoffMs: countAt(fields, 6, "backoff"),
         timeoutMs: countAt(fields, 7, "timeout"),
       };
+    case "release":
+      fieldsOf(fields, action, 5);
+      return { action, lease: leaseIdAt(fields, 3), after: countAt(fields, 4, "after") };
     case "limit":
       return { action, runningMax: countAt(fieldsOf(fields, action, 4), 3, "limit") };
     case "retry":

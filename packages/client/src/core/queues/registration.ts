@@ -1,0 +1,165 @@
+import type {
+  ClaimedJob,
+  QueueChange,
+  QueueResult,
+  WorkerTerms,
+} from "@holdfast/protocol/commands";
+import type { Cancel, Millis } from "@holdfast/protocol/runtime";
+import { onAbort } from "../base/abort-signals.ts";
+import { TIMEOUT_MS_MAX } from "../calls/call.ts";
+import { resultError } from "../calls/operation-response.ts";
+import { Backoff } from "../connection/backoff.ts";
+import type { Lease } from "../leases/lease.ts";
+import { JobRun, type RunContext } from "./job-run.ts";
+import { type Prefetch, STALL_MS } from "./prefetch.ts";
+import type { RunningJobs } from "./running-jobs.ts";
+
+export interface RegistrationDeps {
+  readonly context: RunContext<unknown>;
+  readonly terms: Omit<WorkerTerms, "slots">;
+  readonly jobs: RunningJobs<unknown>;
+  readonly prefetch: Prefetch;
+}
+
+/** A node ends a wait for claims much earlier. */
+const TAKE_TIMEOUT_MS: Millis = 30_000;
+
+/** Gets the claims of a worker for as long as one lease lasts, and starts them in order. */
+export class Registration {
+  readonly lease: Lease;
+  readonly #deps: RegistrationDeps;
+  #waiting: { readonly claimed: ClaimedJob; readonly since: Millis }[] = [];
+  /** The worker has seen, or has released, all claims up to this token. */
+  #after = 0;
+  #lastStarted = 0;
+  /** While the waiting claims are being released, none of them may start. */
+  #isHeld = false;
+  #isClosing = false;
+  /** The cluster must get the changes in order. */
+  #lastChange: Promise<unknown> = Promise.resolve();
+  #cancelCheck: Cancel | undefined;
+
+  constructor(lease: Lease, deps: RegistrationDeps) {
+    this.lease = lease;
+    this.#deps = deps;
+    onAbort(lease.lost, () => {
+      this.#isHeld = true;
+      this.#cancelCheck?.();
+      deps.jobs.abort(lease.lost.reason);
+    });
+  }
+
+  /** Returns if the cluster has removed the worker, as a recovery does. */
+  async serve(): Promise<void> {
+    const { context, prefetch } = this.#deps;
+    const { connection, format } = context;
+    const backoff = new Backoff(connection.deps, "a worker");
+    const signal = this.lease.lost;
+    const terms = { signal, timeoutMs: TAKE_TIMEOUT_MS, serializable: true };
+    const query = {
+      kind: "queue-query",
+      of: "claims",
+      key: format.wholeName,
+      lease: this.lease.id,
+    } as const;
+    const take = () => connection.readQueue({ ...query, after: this.#after }, terms);
+    prefetch.reset();
+    await this.#setSlots(prefetch.slots);
+    while (!this.#isClosing) {
+      const { jobs, isRegistered } = await backoff.outlast(take, signal);
+      if (!isRegistered || signal.aborted) return;
+      if (jobs.length > 0) this.#received(jobs);
+      else if (prefetch.isActive) this.#endPrefetch();
+    }
+  }
+
+  /** Starts waiting jobs while the worker has room for them. */
+  startWaiting(): void {
+    const { context, jobs } = this.#deps;
+    while (!this.#isHeld && jobs.hasRoom) {
+      const claimed = this.#waiting.shift()?.claimed;
+      if (claimed === undefined) return;
+      this.#lastStarted = claimed.token;
+      jobs.start(new JobRun(claimed, this.lease, context));
+    }
+  }
+
+  /** Starts no further jobs. With `release`, it gives the waiting ones to other workers at once. */
+  close({ release }: { readonly release: boolean }): void {
+    this.#isClosing = true;
+    this.#isHeld = true;
+    // If this fails, the revocation returns the same jobs, only later.
+    if (release) this.#release(0).catch(() => undefined);
+  }
+
+  #received(claims: readonly ClaimedJob[]): void {
+    const { context, jobs, prefetch } = this.#deps;
+    const since = context.connection.deps.clock.now();
+    for (const claimed of claims)
+      if (claimed.token > this.#after) this.#waiting.push({ claimed, since });
+    this.#after = Math.max(this.#after, claims.at(-1)?.token ?? 0);
+    // If this fails, the worker keeps its slots, which only changes its speed.
+    if (!this.#isHeld && prefetch.adapt(this.#waiting.length + jobs.openCount))
+      this.#setSlots(prefetch.slots).catch(() => undefined);
+    this.startWaiting();
+    if (this.#cancelCheck === undefined) this.#checkStall();
+  }
+
+  #checkStall(): void {
+    const { clock } = this.#deps.context.connection.deps;
+    const since = this.#waiting[0]?.since;
+    this.#cancelCheck = undefined;
+    if (since === undefined || this.#isHeld || !this.#deps.prefetch.isActive) return;
+    const leftMs = since + STALL_MS - clock.now();
+    if (leftMs > 0) this.#cancelCheck = clock.timer(leftMs, () => this.#checkStall());
+    else this.#endPrefetch();
+  }
+
+  #endPrefetch(): void {
+    if (this.#isHeld) return;
+    this.#isHeld = true;
+    this.#deps.prefetch.reset();
+    this.#release(this.#deps.prefetch.slots).then(
+      () => {
+        this.#isHeld = this.#isClosing || this.lease.lost.aborted;
+        this.startWaiting();
+      },
+      () => this.lease.lose("the worker could not return its prefetched jobs"),
+    );
+  }
+
+  /** Returns the claims that have not started in one operation, so that they keep their order. */
+  async #release(slots: number): Promise<void> {
+    await this.#setSlots(slots);
+    const { cursor } = await this.#change({
+      action: "release",
+      lease: this.lease.id,
+      after: this.#lastStarted,
+    });
+    const released = tokenOfCursor(cursor);
+    this.#after = Math.max(this.#after, released);
+    this.#waiting = this.#waiting.filter(({ claimed }) => claimed.token > released);
+  }
+
+  #setSlots(slots: number): Promise<unknown> {
+    return this.#change({ action: "work", lease: this.lease.id, ...this.#deps.terms, slots });
+  }
+
+  /** Outlasts an outage for as long as the lease does. */
+  #change(change: QueueChange): Promise<QueueResult> {
+    const { connection, format } = this.#deps.context;
+    const options = { signal: this.lease.lost, timeoutMs: TIMEOUT_MS_MAX };
+    const changed = this.#lastChange.then(async () => {
+      const operation = { kind: "queue", queue: format.wholeName, change } as const;
+      const result = await connection.writeUntraced(operation, options);
+      if (result.kind !== "queue") throw resultError(result, "queue");
+      return result;
+    });
+    this.#lastChange = changed.catch(() => undefined);
+    return changed;
+  }
+}
+
+function tokenOfCursor(cursor: Uint8Array): number {
+  return cursor.reduce((token, byte) => token * 256 + byte, 0);
+}
