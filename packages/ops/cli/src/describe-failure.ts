@@ -80,6 +80,9 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   NODES_NOT_READY: "check holdfast status; start the node if it is down, then rerun the command",
   RESTART_UNSAFE: "fix the files on its machine, then rerun the command",
   KEYSPACE_NOT_FOUND: "run holdfast keyspace list to see the keyspaces",
+  QUEUE_NOT_FOUND:
+    "run holdfast queue list to see the queues; to pause or limit a queue before its first use, add --create",
+  JOB_NOT_FOUND: "run holdfast queue dead NAME to see the ids; other jobs cannot be selected by id",
   LAST_VOTER: "a cluster requires at least one voter; to shut the cluster down, stop its node",
   BAD_TRANSFER_TARGET: "choose a voter from holdfast member list",
   OUTCOME_UNKNOWN: "run holdfast member list to see whether the change took effect",

@@ -5,7 +5,7 @@ export const EXIT: {
   readonly ok: 0;
   /** Wrong command line or configuration, a problem of this machine, or a bug. */
   readonly usage: 1;
-  /** The key, lease or keyspace does not exist. */
+  /** The key, lease, keyspace, queue or job does not exist. */
   readonly notFound: 2;
   /** The cluster state does not allow it, such as a read of a compacted revision. */
   readonly conflict: 3;
@@ -31,6 +31,7 @@ const USAGE_CODES = new Set([
   "TOO_LITTLE_MEMORY",
   "UNSUPPORTED_PLATFORM",
   "INVALID_ARGUMENT",
+  "INVALID_VALUE",
   "INVALID_KEYSPACE",
   "REQUEST_TOO_LARGE",
   "NOT_AUTHENTICATED",
@@ -38,6 +39,7 @@ const USAGE_CODES = new Set([
   "SOURCE_REFUSED",
   "UNIMPLEMENTED",
 ]);
+const NOT_FOUND_CODES = new Set(["KEYSPACE_NOT_FOUND", "QUEUE_NOT_FOUND", "JOB_NOT_FOUND"]);
 const CONFLICT_CODES = new Set([
   "COMPACTED",
   "CONFLICT",
@@ -98,6 +100,6 @@ const LOCAL_COMMANDS = new Set(["up", "serve"]);
 export function exitCodeOf(failure: unknown, command: string | undefined): number {
   if (command !== undefined && LOCAL_COMMANDS.has(command)) return EXIT.usage;
   if (!(failure instanceof HoldfastError) || USAGE_CODES.has(failure.code)) return EXIT.usage;
-  if (failure.code === "KEYSPACE_NOT_FOUND") return EXIT.notFound;
+  if (NOT_FOUND_CODES.has(failure.code)) return EXIT.notFound;
   return CONFLICT_CODES.has(failure.code) ? EXIT.conflict : EXIT.unavailable;
 }

@@ -15,6 +15,7 @@ import { addKeyCommands } from "./program/key-commands.ts";
 import { addKeyspaceCommands, useKeyspace } from "./program/keyspace-commands.ts";
 import { addMemberCommands } from "./program/member-commands.ts";
 import { overview } from "./program/overview.ts";
+import { addQueueCommands } from "./program/queue-commands.ts";
 import { addResilienceCommands } from "./program/resilience-commands.ts";
 import { addSnapshotCommands } from "./program/snapshot-commands.ts";
 import { type Terminal, write } from "./terminal.ts";
@@ -76,6 +77,7 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
 
   addKeyCommands(context);
   addCoordinationCommands(context);
+  addQueueCommands(context);
   addMemberCommands(context);
   addClusterCommands(context);
   addIncidentCommands(context);

@@ -86,14 +86,18 @@ export function writeData({ out, isInteractive }: Terminal, text: string): Promi
   return write(out, isInteractive ? text : Buffer.from(text));
 }
 
-/** Reads the standard input to its end. @throws UsageError if it exceeds `bytesMax` */
-export async function readAll(input: NodeJS.ReadableStream, bytesMax: number): Promise<Uint8Array> {
+/** Reads an input to its end. @throws UsageError if it exceeds `bytesMax` */
+export async function readAll(
+  input: NodeJS.ReadableStream,
+  bytesMax: number,
+  where: string = "on standard input",
+): Promise<Uint8Array> {
   const pieces: Buffer[] = [];
   let size = 0;
   for await (const piece of input) {
     const bytes = typeof piece === "string" ? Buffer.from(piece) : piece;
     size += bytes.length;
-    if (size > bytesMax) throw new UsageError(`more than ${bytesMax} bytes on standard input`);
+    if (size > bytesMax) throw new UsageError(`more than ${bytesMax} bytes ${where}`);
     pieces.push(bytes);
   }
   return Buffer.concat(pieces);

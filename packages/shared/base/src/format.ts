@@ -44,7 +44,7 @@ export function transferText(progress: TransferProgress): string {
 }
 
 /** Formats seconds as `5 s`, `2 min 5 s` or `1 h 2 min`. */
-function roundedUpTime(exactSeconds: number): string {
+export function roundedUpTime(exactSeconds: number): string {
   const seconds = Math.ceil(exactSeconds);
   if (seconds < 60) return `${seconds} s`;
   if (seconds < 3_600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;

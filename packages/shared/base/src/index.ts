@@ -53,6 +53,7 @@ export {
   alternatives,
   byteCount,
   countOf,
+  roundedUpTime,
   shellWord,
   type TransferProgress,
   transferText,

@@ -1,12 +1,13 @@
 import { byteCount } from "@holdfast/base";
 import type { GrpcKeyspaces, KeyspaceDescription, KeyspaceSettings } from "@holdfast/client";
+import { confirmByName } from "../confirm-by-name.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { printable } from "../output/printable.ts";
 import { showResult } from "../output/show-result.ts";
 import { table } from "../output/table.ts";
 import { absentLines } from "../status/absent-keyspaces.ts";
 import { healthText, keyspaceLosses, keyspaceTable } from "../status/keyspace-status.ts";
-import { promptLine, type Terminal } from "../terminal.ts";
+import type { Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
 
@@ -70,9 +71,7 @@ export async function keyspaceDrop(
   if (options.yes !== true) {
     const { stateBytes } = await keyspaces.describe(name);
     const effect = `this will delete keyspace ${name} and all its data (${byteCount(stateBytes)})`;
-    if (terminal.input.isTTY !== true) throw new UsageError(`${effect}: confirm it with --yes`);
-    if ((await promptLine(terminal, `${effect}\nType its name to confirm`))?.trim() !== name)
-      throw new UsageError("the name does not match: nothing was changed");
+    await confirmByName(terminal, name, effect);
   }
   await keyspaces.drop(name);
   return showResult(terminal, options, { dropped: name }, `dropped keyspace ${name}\n`);

@@ -2,7 +2,7 @@ import { LOG_LEVELS } from "@holdfast/config/log-levels";
 import { Command, Option } from "commander";
 import type { Terminal } from "../terminal.ts";
 
-type Example = readonly [command: string, meaning: string];
+export type Example = readonly [command: string, meaning: string];
 
 /** A command whose help can end with examples. Its subcommands have this class too. */
 export class HoldfastCommand extends Command {

@@ -19,7 +19,7 @@ const ON_A_KEYSPACE: readonly string[] = [
   ...["get", "put", "del", "txn", "kv", "watch", "lease", "lock", "elect", "status", "doctor"],
   ...["cluster import", "cluster bench put", "cluster tolerance", "cluster top", "cluster hash"],
   ...["cluster compact", "cluster alarm", "member list", "member move-leader", "auth", "user"],
-  ...["role", "snapshot save", "snapshot export", "backup"],
+  ...["role", "snapshot save", "snapshot export", "backup", "queue"],
 ];
 
 function pathOf(command: Command): string {

@@ -15,8 +15,8 @@ const SECTIONS = {
     txn: "run a transaction",
     kv: "show sizes by prefix; export or import keys",
     lease: "grant, renew or revoke leases",
-    "lock NAME": "hold a lock while a command runs",
-    "elect NAME": "campaign in an election, or watch it",
+    queue: "list job queues; add, retry or delete jobs",
+    "lock, elect NAME": "hold a lock while a command runs; lead an election",
     keyspace: "manage separate stores on the same nodes",
   },
   Operation: {
