@@ -239,3 +239,23 @@ groups:
         annotations:
           summary: "Keyspace {{ $labels.keyspace }} uses more than 80% of its quota. At 100% it rejects writes."
           next: "Compact, delete keys, or raise the quota: docs/guides/monitor.md#keyspace-alerts."
+
+      # Only the leader reports queues, and a series without a queue sums up those that have none of their own. The
+      # range of two minutes bridges a leader change.
+      - alert: HoldfastQueueDeadJobs
+        expr: max by (job, keyspace, queue) (last_over_time(holdfast_queue_jobs{job="holdfast", state="dead"}[2m])) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Keyspace {{ $labels.keyspace }} has {{ $value | humanize }} dead jobs{{ with $labels.queue }} in queue {{ . }}{{ end }}."
+          next: "`holdfast queue list` shows the queues, and `holdfast queue dead NAME` the errors. Retry or delete the jobs."
+
+      - alert: HoldfastQueueJobsOld
+        expr: >-
+          max by (job, keyspace, queue) (last_over_time(holdfast_queue_oldest_age_seconds{job="holdfast"}[2m])) > 600
+          unless min by (job, keyspace, queue) (last_over_time(holdfast_queue_paused{job="holdfast", queue!=""}[2m])) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A job in keyspace {{ $labels.keyspace }}{{ with $labels.queue }}, queue {{ . }},{{ end }} has waited {{ $value | humanizeDuration }} for a worker."
+          next: "`holdfast queue list` shows the queues and their workers. Start more workers, or raise their concurrency."

@@ -371,3 +371,55 @@ tests:
         exp_samples:
           - { labels: '{alertname="HoldfastNodeDown"}', value: 1 }
           - { labels: '{alertname="HoldfastNextFailureStopsWrites"}', value: 1 }
+
+  - name: dead jobs raise one alert, which a leader change does not interrupt
+    interval: 1m
+    input_series:
+      - series: 'holdfast_queue_jobs{job="holdfast", instance="n1", keyspace="shop", queue="sms", state="dead"}'
+        values: "3x5 stale"
+      - series: 'holdfast_queue_jobs{job="holdfast", instance="n2", keyspace="shop", queue="sms", state="dead"}'
+        values: "_x7 3x3 0x5"
+      - series: 'holdfast_queue_jobs{job="holdfast", instance="n1", keyspace="shop", queue="mail", state="ready"}'
+        values: "9x15"
+      - series: 'holdfast_queue_jobs{job="holdfast", instance="n1", keyspace="secured", state="dead"}'
+        values: "2x10 0x5"
+    promql_expr_test:
+      - expr: count by (alertname, keyspace, queue) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {
+              labels: '{alertname="HoldfastQueueDeadJobs", keyspace="shop", queue="sms"}',
+              value: 1,
+            }
+          - { labels: '{alertname="HoldfastQueueDeadJobs", keyspace="secured"}', value: 1 }
+      - expr: ALERTS
+        eval_time: 12m
+        exp_samples: []
+
+  - name: an old job raises an alert, unless its own queue is paused
+    interval: 1m
+    input_series:
+      - series: 'holdfast_queue_oldest_age_seconds{job="holdfast", keyspace="shop", queue="sms"}'
+        values: "0+60x20"
+      - series: 'holdfast_queue_oldest_age_seconds{job="holdfast", keyspace="shop", queue="busy"}'
+        values: "30x20"
+      - series: 'holdfast_queue_oldest_age_seconds{job="holdfast", keyspace="shop", queue="held"}'
+        values: "0+60x20"
+      - series: 'holdfast_queue_paused{job="holdfast", keyspace="shop", queue="held"}'
+        values: "1x20"
+      - series: 'holdfast_queue_oldest_age_seconds{job="holdfast", keyspace="secured"}'
+        values: "0+60x20"
+      - series: 'holdfast_queue_paused{job="holdfast", keyspace="secured"}'
+        values: "1x20"
+    alert_rule_test:
+      - alertname: HoldfastQueueJobsOld
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { job: holdfast, keyspace: shop, queue: sms, severity: warning }
+            exp_annotations:
+              summary: A job in keyspace shop, queue sms, has waited 20m 0s for a worker.
+              next: &more-workers "`holdfast queue list` shows the queues and their workers. Start more workers, or raise their concurrency."
+          - exp_labels: { job: holdfast, keyspace: secured, severity: warning }
+            exp_annotations:
+              summary: A job in keyspace secured has waited 20m 0s for a worker.
+              next: *more-workers

@@ -40,12 +40,12 @@ test("Prometheus raises each alert in the cases for it, and none for a healthy c
 test.each([
   { who: "alerts", file: ALERTS, missing: [ONLY_WHILE_DEGRADED, ONLY_WITH_TLS] },
   { who: "dashboard", file: DASHBOARD, missing: [] },
-])("a node has all series that the $who read", async ({ file, missing }) => {
-  const [node] = cluster().nodes;
-  await node?.status();
+])("the leader has all series that the $who read", async ({ file, missing }) => {
+  const node = await cluster().leader();
+  await node.status();
   const read = (await readFile(file, "utf8")).match(SERIES) ?? [];
   const lacking = async () => {
-    const metrics = await (await fetch(`http://${node?.client}/metrics`)).text();
+    const metrics = await (await fetch(`http://${node.client}/metrics`)).text();
     const series = new Set(metrics.match(/^\w+/gm));
     return read.filter((name) => !series.has(name));
   };

@@ -57,6 +57,13 @@ test("each node has the series that etcd's alert rules and dashboard read", asyn
 const ABSENT_SAMPLES: Readonly<Record<string, string>> = {
   holdfast_certificate_expiry_days: '{port="client"} 60',
   holdfast_member_degraded: '{member="n1",cause="disk"} 1',
+  // Only a leader has samples of these.
+  holdfast_queue_jobs: '{keyspace="default",queue="sms",state="dead"} 1',
+  holdfast_queue_oldest_age_seconds: '{keyspace="default",queue="sms"} 1',
+  holdfast_queue_workers: '{keyspace="default",queue="sms"} 1',
+  holdfast_queue_paused: '{keyspace="default",queue="sms"} 1',
+  holdfast_queue_events_total: '{keyspace="default",queue="sms",event="added"} 1',
+  holdfast_job_events_total: '{keyspace="default",event="added"} 1',
 };
 
 test("docs/reference/metrics.md lists each series of a node, with its type and labels", async () => {

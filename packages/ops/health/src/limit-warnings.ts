@@ -21,6 +21,11 @@ const LIMITS: Readonly<Record<string, readonly [string, string | undefined, stri
   leases: ["its leases", "new leases", `revoke leases, ${MORE_MEMORY}`],
   "lease-keys": ["the per-lease key limit", undefined, `use several leases, ${MORE_MEMORY}`],
   sessions: ["its sessions", "new SDK clients", `close each client after use, ${MORE_MEMORY}`],
+  queues: [
+    "its queues and workers",
+    "new queues and workers",
+    `use groups instead of many queues, close workers, ${MORE_MEMORY}`,
+  ],
   watches: ["its watches", "new watches on a node", `cancel watches, ${MORE_MEMORY}`],
 };
 /** A node whose clock differs from the majority by this much is named, in seconds. */

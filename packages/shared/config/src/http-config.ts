@@ -7,6 +7,8 @@ export interface HttpConfig {
   readonly allowedOrigins?: readonly string[] | undefined;
   /** Host names of the cluster besides those of its nodes, in lower case. Default: none. */
   readonly allowedHosts?: readonly string[] | undefined;
+  /** Whether `/metrics` names queues. Default: only if clients need no user or certificate. */
+  readonly queueNamesInMetrics?: boolean | undefined;
 }
 
 const ORIGIN_EXPECTED = 'an origin without a path, such as https://app.example:8443, or "*"';
@@ -27,6 +29,7 @@ const host = z
 export const httpSchema: z.ZodType<HttpConfig> = z.strictObject({
   allowedOrigins: z.array(origin, { error: "a list of origins" }).optional(),
   allowedHosts: z.array(host, { error: "a list of host names" }).optional(),
+  queueNamesInMetrics: z.boolean({ error: "true or false" }).optional(),
 });
 
 function isOrigin(text: string): boolean {

@@ -10,7 +10,7 @@ import {
 } from "@holdfast/base";
 import type { Operation, OperationResult } from "@holdfast/protocol/commands";
 import type { Entry, Transition } from "@holdfast/raft";
-import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
+import type { Auth, PublishedRevisions, StateMachine } from "@holdfast/state-machine";
 import { type Engine, StateCorruptError, type WalRecovered } from "@holdfast/storage";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
 import { separateValues } from "./apply/value-separation.ts";
@@ -273,6 +273,10 @@ export class Replica implements ReplicaApi {
 
   get auth(): Auth | undefined {
     return this.#member?.state.machine.auth;
+  }
+
+  get queues(): StateMachine["queues"] | undefined {
+    return this.#serving()?.state.machine.queues;
   }
 
   untilCollected(revision: Revision, { deadline }: ReplicaCall): Promise<void> {

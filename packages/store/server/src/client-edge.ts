@@ -22,6 +22,7 @@ import { keyspaceMetrics, limitMetrics } from "./telemetry/keyspace-metrics.ts";
 import { LoadHistory } from "./telemetry/load-history.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
 import { nodeReport } from "./telemetry/node-report.ts";
+import { QueueMetrics } from "./telemetry/queue-metrics.ts";
 
 export interface ClientEdgeOptions
   extends Partial<ClientPortOptions>,
@@ -89,6 +90,7 @@ export class ClientEdge {
       const { leader, revision } = node.services.replica.status();
       return leader === undefined ? 0 : revision;
     });
+    const queueMetrics = new QueueMetrics(node, deps.settings);
     this.metrics = new NodeMetrics({
       meter,
       connections,
@@ -110,7 +112,10 @@ export class ClientEdge {
       standbyLagSeconds: () => standbyLagSeconds(node),
       degradationLevel: () => node.services.maintenance.degradationLevel(),
       keyspaceSeries: async () =>
-        (await degradedMetrics(node)) + (await limitMetrics(node)) + (await keyspaceMetrics(node)),
+        (await degradedMetrics(node)) +
+        (await limitMetrics(node)) +
+        (await keyspaceMetrics(node)) +
+        (await queueMetrics.text()),
     });
     node.onStatus(() => this.metrics.noteLeader(node.replicas.default.replica.status().leader));
   }

@@ -21,6 +21,13 @@ export { SearchedRanges } from "./leases/searched-ranges.ts";
 export { ITEM_BYTES } from "./limits/revision-memory.ts";
 export { accessOf, alarmFailure, needsNoUser, needsSpace } from "./operation-table.ts";
 export { queueQuerySteps } from "./queues/query-steps.ts";
+export {
+  addFigures,
+  type QueueFigures,
+  QueueSurvey,
+  type QueueSurveyResult,
+} from "./queues/queue-survey.ts";
+export { JOB_EVENTS } from "./queues/queue-table.ts";
 export { type Registration, registrationSteps } from "./queues/registration-steps.ts";
 export { type HistoryPage, historyPageSteps } from "./read/history-page.ts";
 export { pointReadsSteps } from "./read/point-reads.ts";

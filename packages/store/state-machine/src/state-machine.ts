@@ -183,7 +183,10 @@ export class StateMachine {
     return this.#leases.deadlines;
   }
 
-  get queues(): Pick<QueueTable, "count" | "items" | "itemsMax" | "nextMs"> {
+  get queues(): Pick<
+    QueueTable,
+    "all" | "totalsOffset" | "count" | "items" | "itemsMax" | "nextMs"
+  > {
     return this.#queues;
   }
 

@@ -25,7 +25,7 @@ import {
   pointReadsSteps,
   queueQuerySteps,
   type Read,
-  type ResponseBudget,
+  ResponseBudget,
   type RowLayout,
   rangeSteps,
   readOnlyTxnSteps,
@@ -140,6 +140,14 @@ export class Executor {
       const read = this.#read(query, query, { ...context, serializable });
       return read as Promise<QueueQueryResult<"claims">>;
     });
+  }
+
+  /** Reads queues from the applied state for the node itself, which needs no permission. */
+  inspect(query: QueueQuery, timeoutMs: Millis): Promise<QueueQueryResult> {
+    const { replica, calls } = this.#deps;
+    const call = { deadline: calls.deadline(timeoutMs), linearizable: false, request: undefined };
+    const steps = (point: ReadPoint) => this.#steps(query, point, new ResponseBudget(), true);
+    return replica.read(steps, call) as Promise<QueueQueryResult>;
   }
 
   /** Reads a range in chunks. A range that is not sorted by key must fit into one chunk. */

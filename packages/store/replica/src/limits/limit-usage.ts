@@ -5,7 +5,15 @@ import type { ReplicaDeps } from "../replica-options.ts";
 
 /** The limits whose use a node reports (docs/reference/limits.md#warnings). */
 export type LimitName =
-  "quota" | "disk" | "long-keys" | "leases" | "user-leases" | "lease-keys" | "sessions" | "watches";
+  | "quota"
+  | "disk"
+  | "long-keys"
+  | "leases"
+  | "user-leases"
+  | "lease-keys"
+  | "sessions"
+  | "queues"
+  | "watches";
 
 /** The used share of each limit. From 1 on, the limit rejects requests. */
 export type LimitUsage = Readonly<Partial<Record<LimitName, number>>>;
@@ -26,7 +34,7 @@ export function usageOf(
 
 /** The use of the replicated limits. `lease-keys` is that of the largest lease of a client. */
 function stateUsage(machine: StateMachine): LimitUsage {
-  const { leases, sessionCount, sessionsMax, limits } = machine;
+  const { leases, sessionCount, sessionsMax, queues, limits } = machine;
   const { revisionBytes = Number.POSITIVE_INFINITY } = limits ?? {};
   let largest = 0;
   for (const lease of leases.all()) {
@@ -42,5 +50,6 @@ function stateUsage(machine: StateMachine): LimitUsage {
     "user-leases": machine.auth.isEnabled ? (leases.topOwner?.share ?? 0) : 0,
     "lease-keys": largest,
     sessions: sessionCount / sessionsMax,
+    queues: queues.items / queues.itemsMax,
   };
 }

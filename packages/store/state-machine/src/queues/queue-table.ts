@@ -44,6 +44,10 @@ const LEASE_BYTES = 8;
 const LOAD_SCAN = { limit: 1000, bytesMax: 512 * 1024 } as const;
 const NO_LEASES: ReadonlySet<bigint> = new Set();
 
+/** The counters of a queue. */
+export const JOB_EVENTS = ["added", "finished", "failed"] as const;
+export type JobTotals = Record<(typeof JOB_EVENTS)[number], number>;
+
 export interface Queue {
   readonly name: ByteString;
   /** The prefix of the rows of its jobs. */
@@ -82,6 +86,8 @@ export class QueueTable {
   nextMs: number = Number.POSITIVE_INFINITY;
   /** The queues, the workers and their slots, in units of a queue's memory. */
   items = 0;
+  /** Add the counters of all queues to get the totals since the load. It is not replicated. */
+  readonly totalsOffset: JobTotals = { added: 0, finished: 0, failed: 0 };
   readonly #writer: RowWriter;
   readonly #limits: LimitsTable;
   readonly #deadlines: Pick<DeadlineIndex, "clock">;
@@ -279,6 +285,7 @@ export class QueueTable {
     queue.sum = this.rows.replace(this.layout.queuePrefix + name, row, queue.sum);
     if (isUsed) return;
     this.#queues.delete(name);
+    for (const event of JOB_EVENTS) this.totalsOffset[event] += state[event];
     this.items--;
   }
 
@@ -286,6 +293,7 @@ export class QueueTable {
     const prefix = queueRowsPrefix(this.layout, state.number);
     const queue = { name, prefix, state, workers: [], sum: 0 };
     this.#queues.set(name, queue);
+    for (const event of JOB_EVENTS) this.totalsOffset[event] -= state[event];
     this.items++;
     return queue;
   }
