@@ -22,6 +22,7 @@ export type {
   Metrics,
   NodeObservation,
   Observation,
+  QueuesObservation,
 } from "./observation.ts";
 export { findingsOf, transferFinding } from "./rules.ts";
 export { snapshotTransfers, transferKey, transferTo } from "./snapshot-transfers.ts";

@@ -1,4 +1,4 @@
-import type { NodeUp } from "@holdfast/client";
+import type { NodeUp, QueueStatus } from "@holdfast/client";
 import type { ClusterView } from "./cluster-verdict.ts";
 
 /** An event, as `/events` returns it. */
@@ -34,12 +34,22 @@ export interface NodeObservation {
   readonly allowsFaults: boolean;
 }
 
+/** The queues of one keyspace. */
+export interface QueuesObservation {
+  readonly keyspace: string;
+  readonly queues: readonly QueueStatus[];
+  /** Why they could not be listed. */
+  readonly failure?: string;
+}
+
 /** What the rules know of a cluster. */
 export interface Observation {
   readonly view: ClusterView;
   readonly nodes: readonly NodeObservation[];
   /** The events of the last hour, the oldest first. */
   readonly events: readonly ClusterEvent[];
+  /** Of the keyspaces that have queues. */
+  readonly queues?: readonly QueuesObservation[];
   /** Whether everybody who can connect may read and write. */
   readonly isOpen: boolean;
   /** In ms since 1970. */
@@ -57,4 +67,6 @@ export interface Finding {
   readonly next: string;
   /** The keyspace whose data must shrink, so that `doctor` can name its largest prefix. */
   readonly fullKeyspace?: string;
+  /** The queue that the finding is about. */
+  readonly queue?: { readonly keyspace: string; readonly name: string };
 }

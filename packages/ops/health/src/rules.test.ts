@@ -4,6 +4,7 @@ import type {
   NodeDescription,
   NodeUp,
   Problem,
+  QueueStatus,
 } from "@holdfast/client";
 import { expect, test } from "vitest";
 import type { NodeObservation, Observation } from "./observation.ts";
@@ -436,4 +437,46 @@ test("a description that timed out is not another version", () => {
   const nodes = [node(1, {}, build("0.4.0")), node(2), node(3, {}, build("0.4.0"))];
 
   expect(findingsOf(observation({ nodes }))).toEqual([]);
+});
+
+function withQueues(keyspace: string, ...given: readonly Partial<QueueStatus>[]): Observation {
+  const queues = given.map((changes) => ({
+    ...{ name: "sms", ready: 0, delayed: 0, running: 0, dead: 0, workers: 0, slots: 0 },
+    ...{ isPaused: false, concurrency: undefined, oldestAgeMs: 90_000 },
+    totals: { added: 0, finished: 0, failed: 0 },
+    ...changes,
+  }));
+  return observation({ others: { queues: [{ keyspace, queues }] } });
+}
+
+test.each([
+  [{ ready: 3 }, ["queue-no-worker"]],
+  [{ ready: 3, isPaused: true }, ["queue-paused"]],
+  [{ ready: 3, dead: 1 }, ["queue-no-worker", "queue-dead-jobs"]],
+  [{ ready: 3, workers: 1 }, []],
+  [{ delayed: 3, isPaused: true }, []],
+])("a queue with %j gets %j", (queue, codes) => {
+  expect(findingsOf(withQueues("default", queue)).map(({ code }) => code)).toEqual(codes);
+});
+
+test("the ten largest queues in trouble are named, and the others are counted", () => {
+  const queues = Array.from({ length: 30 }, (_, at) => ({ name: `q${at}`, dead: at + 1 }));
+
+  const problems = findingsOf(withQueues("shop", ...queues)).map(({ problem }) => problem);
+
+  expect(problems).toHaveLength(11);
+  expect(problems[0]).toBe("queue q29 in keyspace shop has 30 dead jobs");
+  expect(problems[10]).toBe("20 more queues in keyspace shop have dead jobs");
+});
+
+test.each([
+  ["shop/sms", "shop/sms"],
+  ["$(reboot) now", "'$(reboot) now'"],
+  ["--all", "-- '--all'"],
+  ["a'; reboot; '", "NAME"],
+  ["a\nb", "NAME"],
+])("a suggested command has the queue %j as %s", (name, argument) => {
+  const [finding] = findingsOf(withQueues("shop", { name, ready: 1, isPaused: true }));
+
+  expect(finding?.next).toBe(`holdfast queue resume --keyspace shop ${argument}`);
 });

@@ -22,6 +22,7 @@ import { keyspaceFindings } from "./keyspace-rules.ts";
 import { limitWarnings } from "./limit-warnings.ts";
 import { nodeFindings } from "./node-rules.ts";
 import type { ClusterEvent, Finding, NodeObservation, Observation } from "./observation.ts";
+import { queueFindings } from "./queue-rules.ts";
 import { snapshotTransfers, transferTo } from "./snapshot-transfers.ts";
 
 type Rule = (observation: Observation) => readonly Finding[];
@@ -41,6 +42,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
     ...rules.flatMap((rule) => rule(observation)),
     ...observation.nodes.flatMap((node) => nodeFindings(node, observation.view)),
     ...keyspaceFindings(observation.view),
+    ...queueFindings(observation),
     ...backupFindings(observation),
     ...corruptionCheckFindings(observation),
   ];

@@ -22,7 +22,7 @@ export interface DoctorOptions extends GlobalOptions {
  */
 export async function doctor(terminal: Terminal, options: DoctorOptions): Promise<number> {
   const timeoutMs = timeoutOf(options);
-  const observation = await observe(endpointsOf(options, terminal), timeoutMs);
+  const observation = await observe(endpointsOf(options, terminal), timeoutMs, options.keyspace);
   const endpoints = reliableEndpoints(observation.nodes.map(({ status }) => status));
   const measureMs = options.timeout === undefined ? undefined : timeoutMs;
   const findings = await withLargestPrefixes(findingsOf(observation), endpoints, measureMs);
@@ -40,9 +40,10 @@ export async function doctor(terminal: Terminal, options: DoctorOptions): Promis
 
 function formatted({ colours }: Terminal, findings: readonly Finding[]): string {
   if (findings.length === 0) return colours.green("no findings");
-  const shown = findings.map(({ severity, problem, cause, next }) => {
+  const shown = findings.map(({ severity, problem, cause, next, queue }) => {
+    // The name of a queue may look like the path of a document.
     const colour = severity === "error" ? colours.red : colours.yellow;
-    return `${colour(`${severity}: ${printable(problem)}`)}\n  cause: ${printable(cause)}\n  next: ${printable(resolveDocPaths(next))}`;
+    return `${colour(`${severity}: ${printable(problem)}`)}\n  cause: ${printable(cause)}\n  next: ${printable(queue ? next : resolveDocPaths(next))}`;
   });
   return [countOf(findings.length, "finding"), ...shown].join("\n\n");
 }

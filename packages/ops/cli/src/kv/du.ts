@@ -1,9 +1,10 @@
 import { byteCount } from "@holdfast/base";
 import type { KeysSize, PrefixSizes } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { type GlobalOptions, wholeNumber } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { asText, printable } from "../output/printable.ts";
 import { table } from "../output/table.ts";
+import { countJobs, jobsNotice } from "../queue/count-jobs.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { withAdmin } from "../with-client.ts";
 
@@ -34,14 +35,19 @@ export async function du(terminal: Terminal, prefix: string, options: DuOptions)
     const timeoutMs = options.timeout === undefined ? MEASURE_MS_DEFAULT : call.timeoutMs;
     return admin.measurePrefixes({ prefix, depth, limit, timeoutMs });
   });
+  const selector = { prefix, timeoutMs: timeoutOf(options) };
+  const jobs = sizes.isStale
+    ? undefined
+    : await countJobs(endpointsOf(options, terminal), selector);
   const isJson = options.output === "json";
-  await write(terminal.out, isJson ? asJson(sizes) : asTable(terminal, sizes));
+  await write(terminal.out, isJson ? asJson(sizes, jobs) : asTable(terminal, sizes));
   for (const [flag, notice] of NOTICES)
     if (sizes[flag] && !isJson) await write(terminal.err, `${notice}\n`);
+  if (jobs && !isJson) await write(terminal.err, `${jobsNotice(jobs)}: see holdfast queue list\n`);
   return EXIT.ok;
 }
 
-function asJson({ total, largest, ...rest }: PrefixSizes): string {
+function asJson({ total, largest, ...rest }: PrefixSizes, jobs: number | undefined): string {
   const entries = largest.map(({ prefix, ...entry }) => {
     const text = asText(prefix);
     const name =
@@ -50,7 +56,7 @@ function asJson({ total, largest, ...rest }: PrefixSizes): string {
         : { prefix: text };
     return { ...name, ...entry };
   });
-  return `${JSON.stringify({ total, largest: entries, ...rest })}\n`;
+  return `${JSON.stringify({ total, largest: entries, ...rest, jobs })}\n`;
 }
 
 function asTable(terminal: Terminal, { total, largest, omitted }: PrefixSizes): string {

@@ -2,9 +2,12 @@ import { byteCount } from "@holdfast/base";
 import type { KeysSize, PrefixSize } from "@holdfast/client";
 import type { Finding } from "@holdfast/health";
 import { printable } from "../output/printable.ts";
+import { countJobs, jobsNotice } from "../queue/count-jobs.ts";
 
 /** The default timeout of the measurements, in ms: enough for millions of keys. */
 const MEASURE_MS = 30_000;
+/** The timeout of each request that counts jobs, in ms. */
+const COUNT_MS = 5_000;
 const DEPTH = 3;
 /** A deeper prefix is named instead if it has this share of the largest, as under `/registry/`. */
 const DOMINANT_SHARE = 0.8;
@@ -17,8 +20,8 @@ interface LargestPrefix extends Pick<KeysSize, "keys" | "liveBytes" | "historyBy
 }
 
 /**
- * Adds the largest prefix to each finding about a quota. A finding stays as it is if its keyspace
- * cannot be measured, such as on etcd or without the permission.
+ * Adds the largest prefix and the number of jobs to each finding about a quota. A finding stays as
+ * it is if its keyspace cannot be measured, such as on etcd or without the permission.
  */
 export async function withLargestPrefixes(
   findings: readonly Finding[],
@@ -27,21 +30,27 @@ export async function withLargestPrefixes(
 ): Promise<readonly (Finding & { readonly largestPrefix?: LargestPrefix })[]> {
   const keyspaces = new Set(findings.flatMap(({ fullKeyspace }) => fullKeyspace ?? []));
   const largest = new Map<string | undefined, Awaited<ReturnType<typeof measure>>>();
+  const jobsIn = new Map<string | undefined, number | undefined>();
   await Promise.allSettled(
-    [...keyspaces].map(async (keyspace) =>
-      largest.set(keyspace, await measure(endpoints, keyspace, timeoutMs)),
-    ),
+    [...keyspaces].map(async (keyspace) => {
+      largest.set(keyspace, await measure(endpoints, keyspace, timeoutMs));
+      const selector = { keyspace, prefix: "", timeoutMs: Math.min(timeoutMs, COUNT_MS) };
+      jobsIn.set(keyspace, await countJobs(endpoints, selector));
+    }),
   );
   return findings.map((finding) => {
-    const found = largest.get(finding.fullKeyspace);
-    if (found === undefined) return finding;
+    const [found, jobs] = [largest.get(finding.fullKeyspace), jobsIn.get(finding.fullKeyspace)];
     const option = finding.fullKeyspace === "default" ? "" : ` --keyspace ${finding.fullKeyspace}`;
-    return {
-      ...finding,
-      cause: `${finding.cause}; ${found.text}`,
-      next: `${finding.next}; holdfast kv du${option} lists the largest prefixes`,
-      largestPrefix: found.largestPrefix,
-    };
+    let { cause, next } = finding;
+    if (found !== undefined) {
+      cause += `; ${found.text}`;
+      next += `; holdfast kv du${option} lists the largest prefixes`;
+    }
+    if (jobs) {
+      cause += `; ${jobsNotice(jobs)}`;
+      next += `; holdfast queue list${option} shows the jobs`;
+    }
+    return { ...finding, cause, next, ...(found && { largestPrefix: found.largestPrefix }) };
   });
 }
 

@@ -7,6 +7,7 @@ import type {
   Observation,
 } from "@holdfast/health";
 import { requestEvents } from "../request-events.ts";
+import { observeQueues } from "./observe-queues.ts";
 import { queryCluster, reliableEndpoints } from "./query-cluster.ts";
 
 /** How long the nodes are observed, in ms. */
@@ -30,6 +31,7 @@ interface Sample {
 export async function observe(
   endpoints: readonly string[],
   timeoutMs: number,
+  keyspace?: string,
 ): Promise<Observation> {
   const view = await queryCluster(endpoints, timeoutMs);
   const up = view.nodes.filter((node) => node.kind === "up");
@@ -37,11 +39,15 @@ export async function observe(
   const before = await Promise.all(addresses.map((address) => sample(address, timeoutMs)));
   const reliable = reliableEndpoints(up);
   await writeALittle(reliable, timeoutMs);
-  const [after, faults, events, isOpen] = await Promise.all([
+  const metrics = before.map((one) => one.metrics);
+  const hasLeader = up.some(({ isLeader }) => isLeader);
+  const [after, faults, events, isOpen, queues] = await Promise.all([
     Promise.all(addresses.map((address) => sample(address, timeoutMs))),
     Promise.all(addresses.map((address) => allowsFaults(address, timeoutMs))),
     recentEvents(reliable, timeoutMs),
     isOpenToAll(reliable, timeoutMs),
+    // A cluster without a leader has a finding of its own.
+    hasLeader ? observeQueues(reliable, metrics, { only: keyspace, timeoutMs }) : [],
   ]);
   const nodes = up.map(
     (status, at): NodeObservation => ({
@@ -53,7 +59,7 @@ export async function observe(
       allowsFaults: faults[at] ?? false,
     }),
   );
-  return { view, nodes, events, isOpen, now: Date.now() };
+  return { view, nodes, events, queues, isOpen, now: Date.now() };
 }
 
 function nameOf({ memberId, endpoint }: NodeUp, known: KnownMembers | undefined): string {
