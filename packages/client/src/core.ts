@@ -31,9 +31,12 @@ export type {
   StartFrame,
 } from "./core/connection/session-transport.ts";
 export { Holdfast } from "./core/holdfast.ts";
+export type { Job } from "./core/job.ts";
 export { isLocalClaimId } from "./core/keys/claim-key.ts";
 export type { Lock } from "./core/locks/lock.ts";
 export type { Namespace } from "./core/namespace.ts";
+export type { DeadJob } from "./core/queues/queue-status.ts";
+export type { Worker, WorkerOptions } from "./core/queues/worker.ts";
 export type { Transaction } from "./core/transaction.ts";
 export type { Change } from "./core/watches/change.ts";
 export type { Mirror } from "./core/watches/mirror.ts";

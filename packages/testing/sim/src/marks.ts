@@ -146,7 +146,20 @@ export const GRAY_SITUATIONS = [
   "healthy node died beside a degraded one",
 ] as const;
 
+/** Situations of the runs with queues. */
+export const QUEUE_SITUATIONS = [
+  "worker paused",
+  "worker killed",
+  "worker closed",
+  "worker's write delayed",
+  "job timed out",
+  "job killed beside a poison job",
+  "poison job dead",
+  "duplicate job suppressed",
+] as const;
+
 export type Situation = (
+  | typeof QUEUE_SITUATIONS
   | typeof BYSTANDER_SITUATIONS
   | typeof GRAY_SITUATIONS
   | typeof LIMIT_SITUATIONS

@@ -11,6 +11,7 @@ import type { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
 import { BystanderPhases } from "./limits/bystander-phases.ts";
 import { LimitPhases } from "./limits/limit-phases.ts";
 import { LEADER_ZONE, type Machine, zoneOf } from "./machine/machine.ts";
+import { runQueueTrials } from "./queues/queue-trials.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 import { ensure, Violation } from "./violation.ts";
 
@@ -64,6 +65,8 @@ const HEALING_FACTOR = 2.2;
  * (decision 37).
  */
 const LEADER_AWAY_MS = 300_000;
+/** Queues must make progress much sooner, so this is only a last resort, in ms. */
+const JOBS_END_MS = 1_800_000;
 /** Limit for the linearizability check. */
 const STEPS_MAX = 2_000_000;
 
@@ -93,6 +96,7 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   if (membersOf(cluster.machines).some(({ wiped }) => wiped))
     cluster.marks.hit("wiped node admitted");
   await requireCallsToEnd(cluster);
+  await requireJobsToEnd(cluster);
   await requireServiceByMajority(cluster, nemesis);
   await requireAdministration(cluster, nemesis);
   await requireHealing(cluster);
@@ -106,6 +110,7 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   await completed(cluster, cluster.clients.leaseClients.check());
   await completed(cluster, cluster.clients.sdkClients.checkUniqueWrites());
   await completed(cluster, cluster.clients.userClients.check());
+  await checkJobs(cluster);
   if (cluster.plan.workload.bankClients > 0)
     await completed(cluster, cluster.clients.bankClients.check());
   await requireCompleteWatches(cluster);
@@ -129,6 +134,7 @@ async function runWithKeyspaces(
   await requireRecovery(cluster);
   keyspaces.stopClients();
   await requireCallsToEnd(cluster);
+  await requireJobsToEnd(cluster);
   await requireAdministration(cluster, nemesis);
   await requireAddresses(cluster);
   await phases.requirePlacement();
@@ -157,6 +163,7 @@ async function runWithLimits(cluster: SimulatedCluster): Promise<void> {
   await requireCallsToEnd(cluster);
   await phases.requireWayBack();
   phases.enlargeDisks();
+  await requireJobsToEnd(cluster);
   await phases.requireLastingKeys();
   await requireEqualStates(cluster);
   for (const { clients } of [cluster, ...(cluster.keyspaces?.tenants.values() ?? [])])
@@ -230,6 +237,20 @@ async function requireCallsToEnd(cluster: SimulatedCluster): Promise<void> {
   ensure(clients.openCalls === 0, "I18", () => `${clients.openCalls} calls did not end`);
   await cluster.run(patience(cluster), () => unary.openCalls === 0);
   ensure(unary.openCalls === 0, "I18", () => `nodes did not respond to ${unary.openCalls} calls`);
+}
+
+/** All jobs must finish or die. Then new ones must start in order and on time. */
+async function requireJobsToEnd(cluster: SimulatedCluster): Promise<void> {
+  const { queueClients } = cluster.clients;
+  if (!queueClients.isStarted) return;
+  await cluster.runUntilResolved(queueClients.drain(2 * patience(cluster)), JOBS_END_MS);
+  await checkJobs(cluster);
+  await cluster.runUntilResolved(runQueueTrials(cluster), JOBS_END_MS);
+}
+
+async function checkJobs(cluster: SimulatedCluster): Promise<void> {
+  const { queueClients } = cluster.clients;
+  if (queueClients.isStarted) await completed(cluster, queueClients.check());
 }
 
 /** While a minority is down, all other nodes must serve requests. */

@@ -4,6 +4,7 @@ import {
   KEYSPACE_SITUATIONS,
   LIMIT_SITUATIONS,
   OPERATOR_SITUATIONS,
+  QUEUE_SITUATIONS,
   SITUATIONS,
 } from "./marks.ts";
 import { FAULTS_MS_DEFAULT, type RunResult } from "./run-seed.ts";
@@ -19,6 +20,8 @@ export interface RunStats {
   limitRuns: number;
   bystanderRuns: number;
   grayRuns: number;
+  /** Those that had queues, beside any other mode. */
+  queueRuns: number;
   events: number;
   virtualMs: number;
   elections: number;
@@ -36,6 +39,7 @@ export function emptyRunStats(): RunStats {
     limitRuns: 0,
     bystanderRuns: 0,
     grayRuns: 0,
+    queueRuns: 0,
     events: 0,
     virtualMs: 0,
     elections: 0,
@@ -53,6 +57,7 @@ export function countRun(figures: RunStats, run: RunResult): void {
     limitRuns: Number(run.plan.writeBytes > 0),
     bystanderRuns: Number(run.plan.pressures !== ""),
     grayRuns: Number(run.plan.grayFault !== ""),
+    queueRuns: run.plan.workload.queueWorkers ? 1 : 0,
     events: run.events,
     virtualMs: run.virtualMs,
     elections: run.elections,
@@ -81,6 +86,7 @@ function situationsOf({
   limitRuns,
   bystanderRuns,
   grayRuns,
+  queueRuns,
 }: RunStats): readonly string[] {
   return [
     ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns + bystanderRuns + grayRuns
@@ -91,6 +97,7 @@ function situationsOf({
     ...(limitRuns > 0 ? LIMIT_SITUATIONS : []),
     ...(bystanderRuns > 0 ? BYSTANDER_SITUATIONS : []),
     ...(grayRuns > 0 ? GRAY_SITUATIONS : []),
+    ...(queueRuns > 0 ? QUEUE_SITUATIONS : []),
   ];
 }
 
@@ -133,7 +140,8 @@ const EVENTS_SHOWN = 60;
 export function replayOf({ seed, plan }: RunResult): string {
   const faults = plan.faultsMs === FAULTS_MS_DEFAULT ? "" : ` --faults-ms ${plan.faultsMs}`;
   const values = plan.values === undefined ? "" : " --values";
-  return `npm run sim -- --seed ${seed}${flagOf(plan)}${values}${faults}`;
+  const queues = plan.workload.queueWorkers ? " --queues" : "";
+  return `npm run sim -- --seed ${seed}${flagOf(plan)}${values}${queues}${faults}`;
 }
 
 /** Describes a violation, with the last events and the command that repeats the run. */

@@ -7,7 +7,7 @@ import { withGrayFailure } from "./plan/gray-plan.ts";
 import { withKeyspaces } from "./plan/keyspace-plan.ts";
 import { withLimits } from "./plan/limits-plan.ts";
 import { withOperator } from "./plan/operator-plan.ts";
-import { drawPlan, type Plan } from "./plan/plan.ts";
+import { drawPlan, focused, type Plan } from "./plan/plan.ts";
 import { withValueFiles } from "./plan/values-plan.ts";
 import type { Settle } from "./settling.ts";
 import { type RecordedFault, SimulatedCluster } from "./simulated-cluster.ts";
@@ -38,6 +38,8 @@ export interface RunSettings {
   readonly hasGrayFailure?: boolean | undefined;
   /** Whether the states keep values in value files. It combines with the other settings. */
   readonly hasValueFiles?: boolean | undefined;
+  /** Whether clients add and run jobs. Runs with a bystander or a gray failure ignore it. */
+  readonly hasQueues?: boolean | undefined;
   /** Changes the plan of the seed. */
   readonly adjust?: ((plan: Plan) => Plan) | undefined;
   /** Receives each event as text. */
@@ -81,6 +83,7 @@ export function planOf(
     | "hasBystander"
     | "hasGrayFailure"
     | "hasValueFiles"
+    | "hasQueues"
   > = {},
 ): Plan {
   const streams = new RandomStreams(seed);
@@ -92,9 +95,11 @@ export function planOf(
   const plan = kind.hasValueFiles ? withValueFiles(drawn, streams.stream("values")) : drawn;
   if (kind.hasBystander) return withBystander(plan, dice);
   if (kind.hasGrayFailure) return withGrayFailure(plan, dice);
-  if (kind.hasLimits) return withLimits(plan, dice);
-  if (kind.hasOperator) return withOperator(plan, dice);
-  return kind.hasKeyspaces ? withKeyspaces(plan, dice) : plan;
+  const finish = (whole: Plan): Plan =>
+    kind.hasQueues ? focused(whole, { workload: { queueWorkers: dice.between(1, 3) } }) : whole;
+  if (kind.hasLimits) return finish(withLimits(plan, dice));
+  if (kind.hasOperator) return finish(withOperator(plan, dice));
+  return finish(kind.hasKeyspaces ? withKeyspaces(plan, dice) : plan);
 }
 
 /** Simulates one cluster. The seed and the settings determine the whole run. */

@@ -13,6 +13,7 @@ import {
 } from "@holdfast/protocol/commands";
 import type { ReplayedState, Replica } from "@holdfast/replica";
 import { type Auth, type PublishedRevisions, rangeSteps, rowLayout } from "@holdfast/state-machine";
+import { jobsDifference } from "../queues/restored-jobs.ts";
 
 /** One revision, as a running node has published it. */
 interface RecordedRevision {
@@ -118,6 +119,8 @@ export class StateRecord {
         lease !== 0n && !isDeadlineId(lease) && tables.leases.find(lease) === undefined,
     );
     if (orphan !== undefined) return `it lacks the lease ${orphan.lease} of a key`;
+    const jobs = await jobsDifference(state, [...found.keys()]);
+    if (jobs !== undefined) return jobs;
     const restored = describeTables([...tables.leases.all()], tables.auth);
     // Running nodes publish no state inside an entry.
     const recorded = state.isCut ? undefined : this.#tables.get(applied);

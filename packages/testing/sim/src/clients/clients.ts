@@ -6,6 +6,7 @@ import { PermissionChecker } from "../invariants/permission-checker.ts";
 import { UniqueWrites } from "../invariants/unique-writes.ts";
 import { WatchChecker } from "../invariants/watch-checker.ts";
 import type { Plan } from "../plan/plan.ts";
+import { QueueClients } from "../queues/queue-clients.ts";
 import { BankClients } from "./bank-clients.ts";
 import { Compactor } from "./compactor.ts";
 import { EtcdClients } from "./etcd-clients.ts";
@@ -25,6 +26,7 @@ export class Clients {
   readonly uniqueWrites: UniqueWrites = new UniqueWrites();
   readonly sdkClients: SdkClients;
   readonly bankClients: BankClients;
+  readonly queueClients: QueueClients;
   readonly leaseClients: LeaseClients;
   readonly watchClients: WatchClients;
   readonly finalRequests: FinalRequests;
@@ -58,6 +60,7 @@ export class Clients {
     this.userClients = new UserClients(workload, streams.stream("users"), new PermissionChecker());
     this.bankClients = new BankClients(workload, streams.stream("bank"));
     this.#expiryClient = new ExpiryClient(workload, streams.stream("expiry"), clockDrift);
+    this.queueClients = new QueueClients(workload, streams.stream("queues"), clockDrift);
     this.#compactor = new Compactor(workload, streams.stream("compactions"));
     this.watchClients = new WatchClients(workload, streams.stream("followers"), new WatchChecker());
   }
@@ -66,15 +69,17 @@ export class Clients {
     for (const each of this.#callers) each.start();
     this.#compactor.start();
     this.watchClients.start();
+    this.queueClients.start();
   }
 
   /** Starts no more calls. Watches continue. */
   stop(): void {
     for (const each of this.#callers) each.stop();
     this.#compactor.stop();
+    this.queueClients.stop();
   }
 
-  /** The number of calls without a response, apart from compactions. */
+  /** The number of calls without a response, apart from compactions and queues. */
   get openCalls(): number {
     return this.#callers.reduce((sum, each) => sum + each.openCalls, 0);
   }

@@ -32,6 +32,7 @@ export interface Examination {
   readonly hasBystander: boolean;
   readonly hasGrayFailure: boolean;
   readonly hasValueFiles: boolean;
+  readonly hasQueues: boolean;
   readonly isVerbose: boolean;
   /** The file for the plan of a simpler run. */
   readonly shrink: string | undefined;
@@ -78,6 +79,7 @@ function runFirst({
   hasBystander,
   hasGrayFailure,
   hasValueFiles,
+  hasQueues,
   isVerbose,
 }: Examination) {
   const settings = { settle, listener: isVerbose ? print : undefined };
@@ -93,6 +95,7 @@ function runFirst({
     hasKeyspaces: hasKeyspaces || planted?.hasKeyspaces,
     hasLimits: hasLimits || planted?.hasLimits,
     hasValueFiles: hasValueFiles || planted?.hasValueFiles,
+    hasQueues,
     hasOperator: hasOperator || focus?.procedures !== undefined,
     hasBystander: hasBystander || focus?.pressures !== undefined,
     hasGrayFailure: hasGrayFailure || focus?.grayFault !== undefined,

@@ -38,6 +38,7 @@ one run:
   --bystander            slow snapshot readers, slow learners and filling disks. Default: each eleventh new seed
   --gray                 one slow or half-connected node. Default: each seventeenth new seed
   --values               tiny value files, also with the options above. Default: half of the new seeds
+  --queues               producers and workers, except with --bystander and --gray. Default: a quarter of new seeds
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
 mutants:
@@ -66,6 +67,7 @@ const OPTIONS = {
   bystander: { type: "boolean" },
   gray: { type: "boolean" },
   values: { type: "boolean" },
+  queues: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
   verbose: { type: "boolean" },
@@ -118,6 +120,7 @@ function runOne(values: Values): Promise<boolean> {
     hasBystander: values.bystander === true,
     hasGrayFailure: values.gray === true,
     hasValueFiles: values.values === true,
+    hasQueues: values.queues === true,
     shrinkSeconds: wholeNumber("--shrink-seconds", values["shrink-seconds"] ?? "120", 0, 86_400),
     ...{ plan, mutant, isVerbose: verbose, shrink },
   });
@@ -138,7 +141,8 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   });
 }
 
-function kindsOf({ keyspaces, operator, limits, bystander, gray, values, backups, seeds }: Values) {
+function kindsOf(given: Values) {
+  const { keyspaces, operator, limits, bystander, gray, values, queues, backups, seeds } = given;
   const chosen = [keyspaces, operator, limits, bystander, gray, backups].filter(Boolean).length;
   if (chosen > 1)
     throw new UsageError(
@@ -156,6 +160,7 @@ function kindsOf({ keyspaces, operator, limits, bystander, gray, values, backups
     bystanderEvery: every(bystander, BYSTANDER_EVERY),
     grayEvery: every(gray, GRAY_EVERY),
     valueFilesShare: values ? 1 : Number(isMixed) / 2,
+    queuesShare: queues ? 1 : Number(isMixed) / 4,
   };
 }
 

@@ -34,6 +34,8 @@ export interface SeedRange {
   readonly grayEvery: number | undefined;
   /** The share of the seeds that run with value files, from 0 to 1. */
   readonly valueFilesShare: number;
+  /** The same for queues. */
+  readonly queuesShare: number;
 }
 
 /** What a worker process sends. */
@@ -93,6 +95,7 @@ export async function runWorker(json: string): Promise<boolean> {
     bystanderEvery,
     grayEvery,
     valueFilesShare,
+    queuesShare,
   }: WorkerRange = JSON.parse(json);
   process.once("disconnect", () => process.exit());
   const send = (message: WorkerMessage): void => void process.send?.(message);
@@ -117,6 +120,7 @@ export async function runWorker(json: string): Promise<boolean> {
       hasGrayFailure,
       hasKeyspaces,
       hasValueFiles,
+      hasQueues: (seed % 19) / 19 < queuesShare,
     };
     const run = await runSeed({ ...kind, seed, faultsMs, settle });
     countRun(figures, run);

@@ -57,6 +57,11 @@ export class ExpiryChecker {
   }
 
   #skewMs(at: Millis): Millis {
-    return OFFSET_MS + 2 * this.#clockDrift * at;
+    return clockSkewMs(at, this.#clockDrift);
   }
+}
+
+/** How far the clocks of two machines can be apart at a time. */
+export function clockSkewMs(at: Millis, clockDrift: number): Millis {
+  return OFFSET_MS + 2 * clockDrift * at;
 }

@@ -8,6 +8,7 @@ import { LEASE_MUTANTS } from "./lease-mutants.ts";
 import { LIMIT_MUTANTS } from "./limit-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { OPERATOR_MUTANTS } from "./operator-mutants.ts";
+import { QUEUE_MUTANTS } from "./queue-mutants.ts";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.ts";
 import { TTL_MUTANTS } from "./ttl-mutants.ts";
 import { VALUE_MUTANTS } from "./value-mutants.ts";
@@ -597,4 +598,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...COPY_MUTANTS,
   ...VALUE_MUTANTS,
   ...TRANSFER_MUTANTS,
+  ...QUEUE_MUTANTS,
 ];

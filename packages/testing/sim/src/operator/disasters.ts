@@ -63,8 +63,15 @@ export async function recover(operated: OperatedCluster): Promise<void> {
   await operated.checkData("I54");
   await requireOldNodesStop(operated, lost, operated.ledgers);
   returnedAt = timeline.now;
+  excuseJobs(operated, actions);
   for (const ledger of operated.ledgers) ledger.regain(lost);
   await applyMembers(operated, before);
+}
+
+/** The queues are in `default`, which loses nothing if the recovery has kept it. */
+function excuseJobs({ cluster }: OperatedCluster, actions: ReadonlyMap<string, unknown>): void {
+  const { clients, timeline } = cluster;
+  if (actions.has("default")) clients.queueClients.checker.excuseUntil(timeline.now);
 }
 
 /** Turns all nodes off, and restores a new cluster on some of them. Then the others return. */

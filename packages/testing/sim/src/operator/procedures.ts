@@ -1,3 +1,4 @@
+import { patience } from "../phases.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { recover, restore } from "./disasters.ts";
 import { Ledger } from "./ledger.ts";
@@ -60,14 +61,28 @@ async function operate(operated: OperatedCluster): Promise<void> {
     await create(operated, `k${number}`);
   await operated.checkData("liveness");
   operated.startFaults();
+  cluster.clients.queueClients.start();
   for (const name of cluster.plan.procedures.split(" ")) {
     const procedure = PROCEDURES[name];
     if (procedure === undefined) throw new Error(`there is no procedure "${name}"`);
     for (const machine of operated.members) await operated.untilReady(machine);
+    // This restore begins with an empty store.
+    if (procedure === restore) await checkJobs(operated);
     await procedure(operated);
     await operated.checkData("I53");
   }
   for (const ledger of operated.ledgers) ledger.stop();
+  if (!cluster.plan.procedures.includes("restore")) await checkJobs(operated);
+}
+
+async function checkJobs(operated: OperatedCluster): Promise<void> {
+  const { cluster } = operated;
+  const { queueClients } = cluster.clients;
+  if (!queueClients.isStarted) return;
+  operated.stopFaults();
+  await queueClients.drain(2 * patience(cluster));
+  await queueClients.check();
+  operated.startFaults();
 }
 
 function create(operated: OperatedCluster, name: string): Promise<void> {

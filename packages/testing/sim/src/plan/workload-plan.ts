@@ -25,6 +25,8 @@ export interface WorkloadPlan {
    * are any, another client checks when keys expire.
    */
   readonly bankClients: number;
+  /** The workers of each of two queues, which also get a producer. Absent: no queues. */
+  readonly queueWorkers?: number;
   /** Watches of all keys. */
   readonly watchClients: number;
   /**

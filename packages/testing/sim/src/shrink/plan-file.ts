@@ -15,7 +15,7 @@ export class PlanFileError extends Error {}
 
 const FORMAT = "holdfast-sim-plan-10";
 const MACHINES_MAX = 20;
-/** All plans have the same fields, except for the optional `values`. */
+/** All plans have the same fields, except for the optional `values` and `queueWorkers`. */
 const EXAMPLE = drawPlan(new RandomStreams(0).stream("plan"), 0);
 /** Mean times between events. If one is missing, there are no such events. */
 const INTERVALS = new Set([
@@ -37,7 +37,10 @@ export function parsePlanFile(text: string): Candidate {
   if (typeof seed !== "number" || !Number.isSafeInteger(seed))
     return fail("seed is not an integer");
   const fields = objectOf(found, "plan");
-  checkFields(fields, "values" in fields ? { ...EXAMPLE, values: VALUE_LIMITS } : EXAMPLE, "plan");
+  const hasQueues = "queueWorkers" in Object(fields["workload"]);
+  const workload = { ...EXAMPLE.workload, ...(hasQueues && { queueWorkers: 0 }) };
+  const example = { ...EXAMPLE, workload, ...("values" in fields && { values: VALUE_LIMITS }) };
+  checkFields(fields, example, "plan");
   const plan = found as Plan;
   const machines = machinesIn(plan);
   if (plan.nodes < 1) fail("it has no nodes");

@@ -67,6 +67,10 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   { name: "no locks", apply: workload({ lockClients: 0 }) },
   { name: "no bank", apply: workload({ bankClients: 0 }) },
   { name: "no users", apply: workload({ users: 0 }) },
+  {
+    name: "no queues",
+    apply: (plan) => (plan.workload.queueWorkers ? workload({ queueWorkers: 0 })(plan) : plan),
+  },
   { name: "no watches", apply: workload({ watchClients: 0 }) },
   { name: "one watch", apply: onlyOne("watchClients") },
   { name: "no SDK clients", apply: workload({ clients: 0 }) },
