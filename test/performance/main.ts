@@ -10,6 +10,7 @@ import { measureLargeStores } from "./large/measure-large.ts";
 import { measureSizing } from "./large/measure-sizing.ts";
 import { measureLargeData } from "./large-data.ts";
 import { measureCore, measureHostileClients, measureLimits } from "./limits.ts";
+import { measureJobEndurance } from "./node/job-endurance.ts";
 import { measureNode } from "./node/measure-node.ts";
 import { type BenchFlags, checkNumbers, OPTIONS, parse, UsageError } from "./options.ts";
 import { measureOverload } from "./overload/measure-overload.ts";
@@ -128,6 +129,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["only", "store", "rounds", "seconds"],
     baseline: () => "baseline",
     run: measureNode,
+  },
+  jobs: {
+    about: "the rate, disk use and memory during 20 minutes of jobs at the full rate",
+    options: ["seconds"],
+    baseline: () => "second quarter",
+    run: measureJobEndurance,
   },
   tracking: {
     about: "what it costs the SDK to track transaction and lock functions, versus 0.5.0",

@@ -1,46 +1,7 @@
 // The cases of `npm run bench -- node`, in the order in which they run.
+import type { Case } from "./case.ts";
+import { JOB_CASES } from "./job-cases.ts";
 import { PEERS } from "./stores.ts";
-
-/** What `load.mjs` runs in one turn. */
-export interface Workload {
-  /** One of `workloads.mjs`. */
-  readonly call: string;
-  /** One of `clients.mjs`. Default: the store's usual client. */
-  readonly via?: "etcd" | "gateway" | "command" | "memory";
-  /** Default: 1. */
-  readonly applications?: number;
-  /** Of all applications together. */
-  readonly callers: number;
-  readonly keys: number;
-  readonly valueBytes?: number;
-  readonly isDistant?: true;
-  /** Each turn gets keys that nobody has read yet. */
-  readonly isFirst?: boolean;
-  /** A turn ends after this many calls, instead of after `seconds`. */
-  readonly calls?: number;
-  readonly seconds?: number;
-}
-
-export interface Case extends Workload {
-  readonly name: string;
-  readonly title: string;
-  /** Further names for `--only`. */
-  readonly groups: readonly string[];
-  /** Default: calls/s. A call of a case with keys/s handles all of its keys. */
-  readonly unit?: "keys/s" | "ms";
-  /** Whether Holdfast must be as fast as the baseline. */
-  readonly hasTarget?: boolean;
-  /** The other stores that run it. */
-  readonly peers?: readonly string[];
-  /** Holdfast also runs this call with the same callers, to show what the feature adds. */
-  readonly plain?: string;
-  /** The stores run inside the application, instead of as clusters. */
-  readonly isEmbedded?: true;
-  /** The rounds share this many calls on new clusters. */
-  readonly coldCalls?: number;
-  /** 0: no warm-up. */
-  readonly warmUpSeconds?: number;
-}
 
 type Template = Omit<Case, "name" | "title" | "keys">;
 
@@ -279,4 +240,5 @@ export const CASES: readonly Case[] = [
   ...EMBEDDED_STARTS,
   ...EMBEDDED_CALLS,
   ...lists("embedded-", "embedded list", EMBEDDED),
+  ...JOB_CASES,
 ];

@@ -8,6 +8,7 @@ import { createRequire } from "node:module";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import { command, gateway } from "./etcd-interfaces.mjs";
+import { bullQueue, holdfastQueue, jetStreamQueue } from "./job-queues.mjs";
 
 const ATTEMPTS_MAX = 100;
 /** The keys in one response of etcd's list. */
@@ -78,6 +79,7 @@ function callsOf(store, directory) {
       await using mirror = await store.mirror({ prefix });
       return mirror.size;
     },
+    queue: (name) => holdfastQueue(store, name),
     watch: (key) => store.watch(key),
     async replay(prefix, from, expected) {
       let count = 0;
@@ -225,6 +227,18 @@ export const CLIENTS = {
           return store.update(key, `${stock.string() - 1}`, stock.revision).catch(() => false);
         }),
     };
+  },
+
+  bullmq({ directory, addresses: [primary] }) {
+    return { queue: (name) => bullQueue(libraryIn(directory, "bullmq"), primary, name) };
+  },
+
+  async jetstream({ directory, addresses: servers }) {
+    const library = libraryIn(directory, "@nats-io/jetstream");
+    const connection = await libraryIn(directory, "@nats-io/transport-node").connect({ servers });
+    // This fails until the cluster has a leader.
+    await library.jetstreamManager(connection);
+    return { queue: (name) => jetStreamQueue(library, connection, name) };
   },
 
   async valkey({ directory, addresses: [primary] }) {

@@ -32,11 +32,12 @@ async function clientsOf(kind, count, isDistant = false) {
 
 async function run(workload) {
   const { call, via = store.kind, applications = 1, callers, isDistant, calls, seconds } = workload;
-  const clients = await clientsOf(via, applications, isDistant);
+  const clients = await clientsOf(via, workload.clients ?? applications, isDistant);
   // The usual client writes the keys of a workload, unless they belong in another store.
   const [usual] = via === "memory" ? clients : await clientsOf(store.kind, 1);
-  const setting = { usual, first: clients[0], connect: () => connect(via) };
-  const { once, check } = await WORKLOADS[call](workload, setting);
+  const setting = { usual, clients, first: clients[0], connect: () => connect(via) };
+  const { once, measure, check } = await WORKLOADS[call](workload, setting);
+  if (measure !== undefined) return { rate: await measure().finally(check), failed: 0, share: 1 };
   const counted = new Array(applications).fill(0);
   let [done, failed] = [0, 0];
   const startedAt = performance.now();

@@ -5,8 +5,9 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { type BenchFlags, UsageError } from "../options.ts";
 import { type Row, show } from "../report.ts";
-import { CASES, type Case, type Workload } from "./cases.ts";
-import { BASELINE, prepareEmbedded, type RunningStore, startStore } from "./stores.ts";
+import type { Case, Workload } from "./case.ts";
+import { CASES } from "./cases.ts";
+import { BASELINE, prepareEmbedded, type RunningStore, startStore, TWIN } from "./stores.ts";
 
 const LOAD = fileURLToPath(new URL("load.mjs", import.meta.url));
 const HOLDFASTS: readonly string[] = [BASELINE, "holdfast"];
@@ -50,10 +51,10 @@ export async function measureCases(
   flags: BenchFlags,
   holdfasts: readonly string[],
 ): Promise<ReadonlyMap<Case, readonly Contender[]>> {
-  const rounds = Number(flags.rounds ?? 3);
   await using loads = new Loads();
   const measured = new Map<Case, readonly Contender[]>();
   for (const one of selectedCases(flags.only)) {
+    const rounds = Number(flags.rounds ?? one.rounds ?? 3);
     const startedAt = performance.now();
     const contenders = contendersOf(one, holdfasts, rounds, flags);
     await loads.prepare(one, contenders);
@@ -122,7 +123,8 @@ function contendersOf(
   });
   const peers = one.peers?.filter((name) => flags.store?.includes(name) ?? true) ?? [];
   return [
-    ...holdfasts.map((name) => contender(name, name)),
+    ...(one.isNew ? ["holdfast"] : holdfasts).map((name) => contender(name, name)),
+    ...(one.twin ? [contender(one.twin.name, TWIN, one.twin)] : []),
     // No peer keeps lists in memory, so writing new keys for each turn would only take time.
     ...peers.map((name) => contender(name, name, { isFirst: false })),
     ...(one.plain ? [contender(`a plain ${one.plain}`, "holdfast", { call: one.plain })] : []),
@@ -130,9 +132,10 @@ function contendersOf(
 }
 
 function rowsOf(one: Case, contenders: readonly Contender[]): readonly Row[] {
-  const { title, unit, keys, hasTarget, applications = 1 } = one;
+  const { title, unit, keys, hasTarget, targets, applications = 1 } = one;
   const own = contenders.find(({ name }) => name === "holdfast")?.turns ?? [];
-  const figure = ({ rate }: Turn) => (unit === "ms" ? 1000 / rate : rate * (unit ? keys : 1));
+  const figure = ({ rate }: Turn) =>
+    unit === "ms" ? 1000 / rate : rate * (unit === "keys/s" ? keys : 1);
   const target = unit === "ms" ? { atMost: 1 / SAME_SPEED } : { atLeast: SAME_SPEED };
   const rows = contenders
     .filter(({ name }) => name !== "holdfast")
@@ -141,8 +144,9 @@ function rowsOf(one: Case, contenders: readonly Contender[]): readonly Row[] {
       measured: own.map(figure),
       against: turns.map(figure),
       failed: { measured: failures(own), against: failures(turns) },
-      target: name === BASELINE && hasTarget === true ? target : undefined,
+      target: name === BASELINE && hasTarget === true ? target : targets?.[name],
     }));
+  if (rows.length === 0) return [{ title: `${title}: ${unit}`, measured: own.map(figure) }];
   if (applications === 1) return rows;
   const measured = own.map(({ share }) => share);
   return [...rows, { title: `${title}: smallest share`, measured, target: { atLeast: 0.5 } }];
@@ -155,15 +159,18 @@ class Loads implements AsyncDisposable {
   #hadFirstLists = false;
 
   async prepare(one: Case, contenders: readonly Contender[]): Promise<void> {
-    const { isEmbedded = false, isFirst = false, coldCalls } = one;
+    const { isEmbedded = false, isFirst = false, coldCalls, memoryMiB } = one;
     // The keys of first lists would keep the stores busy with compactions in the next case.
     const isUnfit = this.#isEmbedded !== isEmbedded || (this.#hadFirstLists && !isFirst);
-    if (coldCalls !== undefined || isUnfit) await this[Symbol.asyncDispose]();
+    if ((coldCalls ?? memoryMiB) !== undefined || isUnfit) await this[Symbol.asyncDispose]();
     this.#isEmbedded = isEmbedded;
     this.#hadFirstLists = isFirst;
     for (const { store } of contenders) {
       if (this.#loads.has(store)) continue;
-      this.#loads.set(store, startLoad(await (isEmbedded ? prepareEmbedded : startStore)(store)));
+      this.#loads.set(
+        store,
+        startLoad(await (isEmbedded ? prepareEmbedded(store) : startStore(store, memoryMiB))),
+      );
     }
   }
 
@@ -183,7 +190,7 @@ interface Load {
   stop(): Promise<void>;
 }
 
-function startLoad({ client, stop }: RunningStore): Load {
+export function startLoad({ client, stop }: RunningStore): Load {
   const child = spawn(process.execPath, [LOAD, JSON.stringify(client)], {
     stdio: ["pipe", "pipe", "inherit"],
   });

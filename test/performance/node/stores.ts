@@ -4,17 +4,30 @@ import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
-import { freePorts, startCluster, temporaryDirectory } from "@holdfast/testkit";
+import {
+  type Cluster,
+  freePorts,
+  LOOPBACK_HOST,
+  startCluster,
+  temporaryDirectory,
+} from "@holdfast/testkit";
 import { etcdTool } from "../../etcd/etcd-tools.ts";
 import { cached, useCachedPrograms } from "../../support/cache.ts";
 import { checkoutOf } from "../gray/testbed.ts";
 import { THIS_CHECKOUT } from "../load-process.ts";
+import { MemoryGroup } from "../memory-group.ts";
 import { UsageError } from "../options.ts";
 
 export const BASELINE = "0.6.0";
 export const PEERS: readonly string[] = ["etcd", "zookeeper", "nats", "valkey"];
+/** A second cluster of this checkout. */
+export const TWIN = "twin";
+/** The servers of the job queues. */
+const SERVERS: Readonly<Record<string, string>> = { bullmq: "valkey", jetstream: "nats" };
 const CLIENTS = [
   "ioredis@6.1.0",
+  "bullmq@6.9.14",
+  "@nats-io/jetstream@3.4.0",
   "@nats-io/kv@3.4.0",
   "@nats-io/transport-node@3.4.0",
   "node-zookeeper-client@1.1.3",
@@ -88,9 +101,11 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   ],
 };
 
-export async function startStore(name: string): Promise<RunningStore> {
-  if (name === "holdfast" || name === BASELINE) return startHoldfast(checkoutOf(name));
-  const command = COMMANDS[name] as Command;
+export async function startStore(name: string, memoryMiB?: number): Promise<RunningStore> {
+  if (name === "holdfast" || name === TWIN) return startHoldfast(THIS_CHECKOUT, memoryMiB);
+  if (name === BASELINE) return startHoldfast(checkoutOf(name));
+  const server = SERVERS[name] ?? name;
+  const command = COMMANDS[server] as Command;
   useCachedPrograms();
   const libraries = cached("node-clients");
   // The tests depend on etcd's client anyway.
@@ -109,7 +124,7 @@ export async function startStore(name: string): Promise<RunningStore> {
     return spawn(program, args, { stdio: "ignore" });
   });
   await Promise.all(servers.map((server) => once(server, "spawn"))).catch((cause: unknown) => {
-    const tool = name === "etcd" ? "pinned-etcd" : name;
+    const tool = name === "etcd" ? "pinned-etcd" : server;
     throw new UsageError(`cannot start ${name}; run npm run install:tools -- ${tool}`, { cause });
   });
   const addresses = replicas.map(({ client }) => `${HOST}:${client}`);
@@ -138,10 +153,15 @@ export async function prepareEmbedded(name: string): Promise<RunningStore> {
   return { client: { ...library, scratch: files.path }, stop: () => files.remove() };
 }
 
-async function startHoldfast(directory: string): Promise<RunningStore> {
+export async function startHoldfast(
+  directory: string,
+  memoryMiB?: number,
+): Promise<RunningStore & Pick<Cluster, "nodes">> {
   const program = join(directory, "packages/holdfast/bin/holdfast.mjs");
   const files = await temporaryDirectory();
-  const cluster = await startCluster({ start: [] });
+  const groups = memoryMiB ? [1, 2, 3].map(() => new MemoryGroup(memoryMiB * 1024 * 1024)) : [];
+  const hosts = groups.map(({ prefix }) => ({ ...LOOPBACK_HOST, enter: prefix }));
+  const cluster = await startCluster({ start: [], ...(memoryMiB && { hosts }) });
   for (const node of cluster.nodes) node.command = program;
   await cluster.start();
   const distant = await Promise.all(cluster.endpoints.map(startDelay));
@@ -154,7 +174,11 @@ async function startHoldfast(directory: string): Promise<RunningStore> {
       distant,
       command: [process.execPath, program],
     },
-    stop: () => Promise.all([cluster.stop(), files.remove()]),
+    nodes: cluster.nodes,
+    async stop() {
+      await Promise.all([cluster.stop(), files.remove()]);
+      for (const group of groups) group[Symbol.dispose]();
+    },
   };
 }
 

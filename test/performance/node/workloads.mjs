@@ -1,6 +1,7 @@
 // Each workload prepares a turn, which is not timed. It returns the call to repeat, and may return
-// a check of the calls' effects.
+// a check of the calls' effects. One that times itself returns `measure` in place of the call.
 import { setTimeout as pause } from "node:timers/promises";
+import { JOB_WORKLOADS } from "./job-workloads.mjs";
 
 const CALLERS = 64;
 const STOCK = 1_000_000_000;
@@ -111,6 +112,7 @@ function onNothing({ call }) {
 }
 
 export const WORKLOADS = {
+  ...JOB_WORKLOADS,
   take: onStock,
   takeBounded: onStock,
   transfer: onStock,
