@@ -223,6 +223,19 @@ test("locks and elections name their claims, and a transaction the keys of both 
   ]);
 });
 
+test("the calls of a queue name it like a key", async () => {
+  const { audit, lines } = await openLog();
+  const { queue } = await openEdge({}, { audit });
+
+  await queue("Add", { queue: "sms", payload: bytes(VALUE) });
+  await queue("ListQueues", { prefix: "s" });
+
+  expect(await lines()).toMatchObject([
+    { method: "holdfast.v1.Queue/Add", writes: ["sms"], status: "OK" },
+    { method: "holdfast.v1.Queue/ListQueues", reads: [{ from: "s", to: "t" }] },
+  ]);
+});
+
 test("patterns choose the keys", async () => {
   const { audit, lines } = await openLog({ include: ["a/*", "b"], exclude: ["a/noise/*"] });
   const { kv, auth } = await openEdge({}, { audit });
