@@ -25,6 +25,7 @@ const ALWAYS_READ = [
   "packages/ops/console/src/pages/data.css",
   "packages/ops/console/src/pages/topology.css",
   "packages/ops/console/src/pages/keyspaces.css",
+  "packages/ops/console/src/pages/queues.css",
   "pnpm-lock.yaml",
 ];
 

@@ -31,6 +31,17 @@ export function linkToData(parameters: Readonly<Record<string, string>>): string
   return linkTo("data", { keyspace: chosenKeyspace(), open, ...parameters });
 }
 
+/** Returns the link to other queues of the chosen keyspace, with the same search. */
+export function linkToQueues(parameters: Readonly<Record<string, string>>): string {
+  const prefix = address.value.parameters.get("prefix") ?? "";
+  return linkTo("queues", { keyspace: chosenKeyspace(), prefix, ...parameters });
+}
+
+/** Whether a page shows the contents of one keyspace, and not the cluster. */
+export function isOfKeyspace(path: string): boolean {
+  return path === "data" || path === "queues";
+}
+
 /** The keyspace whose data the page shows; empty for `default`. */
 export function chosenKeyspace(): string {
   return keyspaceOf(address.value);
@@ -38,7 +49,7 @@ export function chosenKeyspace(): string {
 
 function keyspaceOf({ path, parameters }: Address): string {
   const keyspace = parameters.get("keyspace") ?? "";
-  return path === "data" && keyspace !== "default" ? keyspace : "";
+  return isOfKeyspace(path) && keyspace !== "default" ? keyspace : "";
 }
 
 function showsDraft(shown: Address): boolean {

@@ -1,6 +1,6 @@
 import { messageOf } from "@holdfast/base";
 import { useEffect, useState } from "preact/hooks";
-import { address, chosenKeyspace, linkTo } from "./address.ts";
+import { address, chosenKeyspace, isOfKeyspace, linkTo } from "./address.ts";
 import { ClusterPoller, cluster } from "./cluster-poller.ts";
 import { LoginForm } from "./login-form.tsx";
 import { forgetClusterLogin, lockedKeyspaces, loginFor, logins, logOut } from "./logins.ts";
@@ -58,8 +58,10 @@ function Frame({ isLocked }: { readonly isLocked: boolean }) {
   const reports = cluster.value.nodes.flatMap(({ report }) => report ?? []);
   const shown = PAGES.filter(({ isShown }) => isShown === undefined || reports.some(isShown));
   const login = loginFor(chosenKeyspace()) ?? logins.value[0];
+  const keyspaceFor = (path: string): string =>
+    isLocked ? (login?.keyspace ?? "") : path === page.path ? "" : chosenKeyspace();
   const linkToPage = (path: string): string =>
-    linkTo(path, { keyspace: isLocked && path === "data" ? (login?.keyspace ?? "") : "" });
+    linkTo(path, { keyspace: isOfKeyspace(path) ? keyspaceFor(path) : "" });
   return (
     <>
       <header class="top">
@@ -85,7 +87,9 @@ function Frame({ isLocked }: { readonly isLocked: boolean }) {
           </button>
         )}
       </header>
-      <main>{isLocked && page.path !== "data" ? <LoginForm keyspace="" /> : <page.Content />}</main>
+      <main>
+        {isLocked && !isOfKeyspace(page.path) ? <LoginForm keyspace="" /> : <page.Content />}
+      </main>
     </>
   );
 }

@@ -18,6 +18,15 @@ export function duration(ms: number): string {
   return `${ms >= 10 ? Math.round(ms) : ms.toFixed(1)} ms`;
 }
 
+/** Formats a time in ms that may be long, such as `5 s` or `3 h`. */
+export function age(ms: number): string {
+  const seconds = Math.floor(ms / 1_000);
+  if (seconds < 120) return `${seconds} s`;
+  return seconds < 7_200
+    ? `${Math.floor(seconds / 60)} min`
+    : `${number(Math.floor(seconds / 3_600))} h`;
+}
+
 export function timeOfDay(ms: number): string {
   return new Date(ms).toLocaleTimeString([], { hour12: false });
 }

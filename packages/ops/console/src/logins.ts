@@ -1,5 +1,5 @@
 import { batch, type Signal, signal } from "@preact/signals";
-import { address, chosenKeyspace, linkTo, replaceAddress } from "./address.ts";
+import { address, chosenKeyspace, isOfKeyspace, linkTo, replaceAddress } from "./address.ts";
 import { type Draft, discardDraft, draft } from "./data/draft.ts";
 
 /** Each keyspace has its own users, so a tab may have several logins. */
@@ -70,7 +70,8 @@ export function addLogin(name: string, token: string): void {
       replaceAddress(interrupted.link);
       draft.value = interrupted.draft;
     } else if (keyspace !== "" && keyspace !== chosenKeyspace()) {
-      replaceAddress(linkTo("data", { keyspace }));
+      const { path } = address.value;
+      replaceAddress(linkTo(isOfKeyspace(path) ? path : "data", { keyspace }));
     }
   });
   interrupted = undefined;
@@ -105,13 +106,14 @@ function followLogout(): void {
 function end(ended: readonly Login[], reason: string): void {
   const keyspaces = ended.map(({ keyspace }) => keyspace);
   const login = loginFor(chosenKeyspace());
+  const { path } = address.value;
   batch(() => {
-    if (address.value.path === "data" && login !== undefined && ended.includes(login)) {
+    if (isOfKeyspace(path) && login !== undefined && ended.includes(login)) {
       const { keyspace, name } = login;
       interrupted = { keyspace, name, link: location.hash, draft: draft.value };
       draft.value = undefined;
-      // The next user must not see the names of keys in the URL.
-      replaceAddress(linkTo("data", { keyspace: keyspaces.includes("") ? "" : keyspace }));
+      // The next user must not see the names of keys or queues in the URL.
+      replaceAddress(linkTo(path, { keyspace: keyspaces.includes("") ? "" : keyspace }));
     }
     store(logins.value.filter((one) => !ended.includes(one)));
     lock(keyspaces, reason);

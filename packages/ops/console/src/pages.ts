@@ -4,6 +4,7 @@ import { ChaosLab } from "./pages/chaos-lab.tsx";
 import { Data } from "./pages/data.tsx";
 import { Keyspaces } from "./pages/keyspaces.tsx";
 import { Overview } from "./pages/overview.tsx";
+import { Queues } from "./pages/queues.tsx";
 import { Simulator } from "./pages/simulator.tsx";
 import { Topology } from "./pages/topology.tsx";
 
@@ -39,6 +40,11 @@ export const PAGES: readonly Page[] = [
     path: "data",
     title: "Data",
     Content: Data,
+  },
+  {
+    path: "queues",
+    title: "Queues",
+    Content: Queues,
   },
   {
     path: "chaos-lab",

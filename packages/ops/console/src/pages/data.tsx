@@ -1,7 +1,6 @@
 import { useState } from "preact/hooks";
-import { address, chosenKeyspace, linkTo, linkToData } from "../address.ts";
+import { address, chosenKeyspace, linkToData } from "../address.ts";
 import { cluster } from "../cluster-poller.ts";
-import { keyspacesOf } from "../cluster-state.ts";
 import { bytesOf, fromBase64, isBase64, keyName, prefixRange } from "../data/bytes.ts";
 import { KeyDetails } from "../data/key-details.tsx";
 import { KeyRow } from "../data/key-row.tsx";
@@ -12,9 +11,10 @@ import { readRange } from "../data/read-range.ts";
 import { whenCreated } from "../data/revision-time.ts";
 import { useChosen } from "../data/use-chosen.ts";
 import { keyCount, number } from "../format.ts";
+import { KeyspaceChoice } from "../keyspace-choice.tsx";
 import { ListTotal } from "../list-total.tsx";
 import { LoginForm } from "../login-form.tsx";
-import { lockedKeyspaces, logins } from "../logins.ts";
+import { lockedKeyspaces } from "../logins.ts";
 import { SourceNote } from "../source-note.tsx";
 
 const KEYS_PER_STEP = 100;
@@ -35,7 +35,7 @@ export function Data() {
     <>
       <div class="section-head data-head">
         <h1>Data</h1>
-        <KeyspaceChoice keyspace={keyspace} kind={shown} />
+        <KeyspaceChoice kind={shown} />
         <nav class="choice" aria-label="Data type">
           {KINDS.map(({ kind, title }) => (
             <a
@@ -60,31 +60,6 @@ export function Data() {
         />
       )}
     </>
-  );
-}
-
-function KeyspaceChoice({ keyspace, kind }: { readonly keyspace: string; readonly kind: string }) {
-  const known = keyspacesOf(cluster.value).map(({ name }) => name);
-  // A user of a named keyspace cannot list the others.
-  const entered = logins.value.map((login) => login.keyspace);
-  const names = [...new Set(["", ...known, ...entered, keyspace])];
-  if (names.length === 1) return null;
-  return (
-    <label class="keyspace-choice">
-      <span class="muted">Keyspace</span>
-      <select
-        value={keyspace}
-        onChange={({ currentTarget }) => {
-          location.hash = linkTo("data", { keyspace: currentTarget.value, kind });
-        }}
-      >
-        {names.map((name) => (
-          <option key={name} value={name}>
-            {name || "default"}
-          </option>
-        ))}
-      </select>
-    </label>
   );
 }
 
