@@ -11,6 +11,7 @@ export interface JobCounts {
   readonly ready: number;
   /** Waiting for the end of a delay or a backoff. */
   readonly delayed: number;
+  /** Assigned to a worker, which may have prefetched them. */
   readonly running: number;
   readonly dead: number;
 }
@@ -19,7 +20,7 @@ export interface QueueStatus extends JobCounts {
   readonly name: string;
   readonly isPaused: boolean;
   readonly workers: number;
-  /** The sum of the workers' `concurrency`. */
+  /** The sum of the workers' `concurrency`, and of the jobs that they may prefetch. */
   readonly slots: number;
   /** The limit from {@link Queue.setConcurrency}. */
   readonly concurrency: number | undefined;
