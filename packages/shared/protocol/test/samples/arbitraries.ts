@@ -253,6 +253,7 @@ const queueChanges: fc.Arbitrary<QueueChange> = fc.oneof(
     timeoutMs: jobMs.map((ms) => ms + 1),
   }),
   fc.constantFrom<QueueChange[]>({ action: "pause" }, { action: "resume" }, { action: "clear" }),
+  fc.record({ action: fc.constant("release" as const), lease: leaseIds, after: fc.maxSafeNat() }),
   fc.record({ action: fc.constant("limit" as const), runningMax: fc.maxSafeNat() }),
   fc.record({ action: fc.constantFrom("retry", "delete"), id: jobField, cursor: jobField }),
 );

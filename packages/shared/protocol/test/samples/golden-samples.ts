@@ -192,6 +192,7 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     ).map((change) => queueChange("q", change)),
     txn([], [jobAdd("q", "1"), jobClaim("q", 1, "finish"), queueChange("q", { action: "pause" })]),
   ]),
+  release: batch(4, 3, [queueChange("q", { action: "release", lease: -7n, after: 2 ** 50 })]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {

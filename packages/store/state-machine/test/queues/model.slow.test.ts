@@ -121,6 +121,13 @@ class Comparison {
           failure: this.#leases.has(action.lease) ? undefined : "lease-not-found",
           run: () => model.work(action.lease, action.terms),
         };
+      case "release": {
+        const [{ lease }, after] = [action, this.#tokens.at(-1 - action.tokens) ?? 0];
+        return {
+          operation: queueChange(queue, { action: "release", lease, after }),
+          run: () => ({ count: model.release(lease, after) }),
+        };
+      }
       case "pause":
       case "resume":
         return {

@@ -117,6 +117,13 @@ export class NaiveQueue {
     else this.#backOff(job, terms.backoffMs * 2 ** (job.attempts - 1));
   }
 
+  release(lease: bigint, after: number): number {
+    const tokens = this.#heldBy(lease).map(({ claim }) => claim?.token ?? 0);
+    const released = tokens.filter((token) => token > after);
+    for (const token of released) this.act(token, "return");
+    return released.length;
+  }
+
   endWorker(lease: bigint, hasCrashed: boolean): void {
     const attemptsMax = this.workers.get(lease)?.attemptsMax ?? 0;
     for (const job of this.#heldBy(lease)) {

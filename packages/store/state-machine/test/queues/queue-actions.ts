@@ -15,6 +15,8 @@ export type Action =
   | JobAction
   | { readonly do: "txn"; readonly actions: readonly JobAction[] }
   | { readonly do: "work"; readonly queue: string; readonly lease: bigint; terms: WorkerTerms }
+  /** It keeps all but the latest `tokens` of all workers. */
+  | { readonly do: "release"; readonly queue: string; readonly lease: bigint; tokens: number }
   | { readonly do: "grant" | "expire" | "revoke"; readonly lease: bigint }
   | { readonly do: "pause" | "resume" | "clear"; readonly queue: string }
   | { readonly do: "limit"; readonly queue: string; readonly runningMax: number }
@@ -82,6 +84,7 @@ const single: fc.Arbitrary<Action> = fc.oneof(
     }),
   },
   { weight: 1, arbitrary: fc.record({ do: one("work"), queue, lease, terms }) },
+  { weight: 1, arbitrary: fc.record({ do: one("release"), queue, lease, tokens: one(1, 2, 9) }) },
   { weight: 3, arbitrary: fc.record({ do: one("expire", "expire", "revoke"), lease }) },
   { weight: 1, arbitrary: fc.record({ do: one("resume", "resume", "pause", "clear"), queue }) },
   { weight: 1, arbitrary: fc.record({ do: one("limit"), queue, runningMax: one(0, 0, 1, 3) }) },

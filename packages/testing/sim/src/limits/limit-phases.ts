@@ -1,4 +1,5 @@
 import type { Millis } from "@holdfast/base";
+import type { Replica } from "@holdfast/replica";
 import { ITEM_BYTES } from "@holdfast/state-machine";
 import { connectClient } from "../clients/workload.ts";
 import { describeNodes, leaderOf } from "../cluster-status.ts";
@@ -151,7 +152,7 @@ export class LimitPhases {
     const { machines, plan } = this.#cluster;
     for (const { name, slot, process } of machines) {
       const replicas = process?.node?.replicas.all ?? [];
-      const leases = replicas.reduce((sum, { replica }) => sum + replica.leases.counts().leases, 0);
+      const leases = replicas.reduce((sum, { replica }) => sum + pooledLeases(replica), 0);
       const pool = (memoryOf(slot, plan).writeBytesMax ?? 0) / ITEM_BYTES;
       // In simultaneous bursts, each further keyspace can take its allowance from the same room.
       const max = pool * (2 - 1 / (1 + plan.keyspaces));
@@ -208,4 +209,10 @@ export class LimitPhases {
       return `not done: ${retries.open.join(", ")}; ${describeNodes(cluster.machines)}`;
     });
   }
+}
+
+/** The leases of workers may come from the reserve for claims, which is outside the pool. */
+function pooledLeases({ leases }: Replica): number {
+  const reserved = leases.all().filter((id) => "isReserved" in (leases.find(id) ?? {}));
+  return leases.counts().leases - reserved.length;
 }

@@ -24,8 +24,11 @@ export const JOB_KEYS = {
 export interface JobPlan {
   readonly number: number;
   readonly queue: QueueName;
-  /** `flaky` and `hanging` concern the first attempt. An `invalid` payload fails the schema. */
-  readonly behavior: "sound" | "flaky" | "hanging" | "failing" | "invalid" | "poison";
+  /**
+   * A `brisk` job ends at once. `flaky` and `hanging` concern the first attempt. An `invalid`
+   * payload fails the schema.
+   */
+  readonly behavior: "sound" | "brisk" | "flaky" | "hanging" | "failing" | "invalid" | "poison";
   readonly id?: string;
   readonly group?: string;
   readonly delayMs: Millis;
@@ -49,4 +52,10 @@ export function drawJob(dice: Dice, number: number, queue: QueueName): JobPlan {
     delayMs: dice.chance(0.2) ? dice.between(1, 8_000) : 0,
     padding: "p".repeat(dice.chance(0.1) ? 1_100 : 0),
   };
+}
+
+/** A job of a rush. Workers prefetch these, and the few ordinary ones then stall the others. */
+export function drawRushJob(dice: Dice, number: number, queue: QueueName): JobPlan {
+  if (dice.chance(0.05)) return drawJob(dice, number, queue);
+  return { number, queue, behavior: "brisk", id: `job-${number}`, delayMs: 0, padding: "" };
 }

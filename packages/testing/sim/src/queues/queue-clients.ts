@@ -5,15 +5,23 @@ import type { Dice } from "../dice.ts";
 import { JobChecker, type SeenJob } from "../invariants/job-checker.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import { ensure, Violation } from "../violation.ts";
-import { drawJob, JOB_KEYS, type JobPlan, QUEUES, type QueueName } from "./job-plan.ts";
+import {
+  drawJob,
+  drawRushJob,
+  JOB_KEYS,
+  type JobPlan,
+  QUEUES,
+  type QueueName,
+} from "./job-plan.ts";
 import { SupervisedWorker } from "./supervised-worker.ts";
 
 const CALL_MS: Millis = 3_000;
 const LAST_CALL_MS: Millis = 60_000;
 const RETRY_MS: Millis = 500;
-/** The mean time between two adds to a queue. It grows with the jobs, so long runs stay cheap. */
+/** The mean time between two adds to a queue. It grows over time, so long runs stay cheap. */
 const ADD_MS: Millis = 700;
-const SLOWER_AFTER_JOBS = 100;
+const SLOWER_AFTER_ROUNDS = 30;
+const RUSH_JOBS = 80;
 /** Each poison job stops the workers of its queue for several TTLs. */
 const POISON_JOBS_MAX = 3;
 
@@ -96,25 +104,28 @@ export class QueueClients {
       await this.#insist(() => client.queue(queue).setConcurrency(limit));
       this.checker.limits.set(queue, limit);
     }
-    while (!this.#isStopped) {
+    const rushRound = dice.below(SLOWER_AFTER_ROUNDS);
+    for (let round = 0; !this.#isStopped; round++) {
       const earlier = dice.pick(jobs.filter(({ plan }) => plan.queue === queue && plan.id));
       if (earlier !== undefined && dice.chance(0.1)) await this.#addAgain(client, earlier);
-      const burst = dice.pick([1, 1, 1, 4]);
-      await Promise.all(Array.from({ length: burst }, () => this.#addNew(client, queue)));
-      const slowdown = Math.max(1, jobs.length / SLOWER_AFTER_JOBS);
+      const [length, draw] =
+        round === rushRound ? [RUSH_JOBS, drawRushJob] : [dice.pick([1, 1, 1, 4]), drawJob];
+      await Promise.all(
+        Array.from({ length }, () => this.#addNew(client, draw(dice, jobs.length, queue))),
+      );
+      const slowdown = Math.max(1, round / SLOWER_AFTER_ROUNDS);
       await this.#workload.timeline.pause(dice.exponential(ADD_MS * slowdown));
     }
     await client.close();
   }
 
   /** Only a job with an id may be added again after an unknown outcome. */
-  async #addNew(client: Holdfast, queue: QueueName): Promise<void> {
+  async #addNew(client: Holdfast, drawn: JobPlan): Promise<void> {
     const { timeline } = this.#workload;
     const { jobs } = this.checker;
-    let plan = drawJob(this.#dice, jobs.length, queue);
     const poisonJobs = jobs.filter((job) => job.plan.behavior === "poison").length;
-    if (plan.behavior === "poison" && poisonJobs >= POISON_JOBS_MAX)
-      plan = { ...plan, behavior: "sound" };
+    const isExcess = drawn.behavior === "poison" && poisonJobs >= POISON_JOBS_MAX;
+    const plan: JobPlan = isExcess ? { ...drawn, behavior: "sound" } : drawn;
     const job = this.checker.adding(plan, timeline.now);
     const add = async (): Promise<void> => {
       await this.#add(client, plan);

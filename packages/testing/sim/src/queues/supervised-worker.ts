@@ -83,28 +83,33 @@ export class SupervisedWorker {
 
   async #handle(job: Job<JobPlan, Namespace>, process: WorkerProcess): Promise<void> {
     const { number, behavior } = job.payload;
-    const { marks, note } = this.#workload;
-    const dice = this.#dice;
+    const { attempt, token } = job;
+    this.#workload.note("a job starts", number, `${behavior}, attempt ${attempt}, token ${token}`);
+    if (behavior === "poison") {
+      await process.sleep(this.#dice.exponential(50));
+      if (!job.signal.aborted) this.#poison(process);
+      throw new Error("the poison has come too late");
+    }
+    if (behavior !== "brisk") await this.#toil(job, process);
+    if (this.#queue === "orders")
+      await job.finish((tx) => void tx.add(`${JOB_KEYS.finished}${number}`, 1));
+  }
+
+  /** Writes before and after its work, so that the store shows when the claim was valid. */
+  async #toil(job: Job<JobPlan, Namespace>, process: WorkerProcess): Promise<void> {
+    const { number, behavior } = job.payload;
     const write = (nth: number): Promise<unknown> => {
       this.#mayStall(process, 0.01);
       return job.store.put(`${JOB_KEYS.written}${number}/${job.token}/${nth}`, `${job.attempt}`);
     };
-    note("a job starts", number, `${behavior}, attempt ${job.attempt}, token ${job.token}`);
-    if (behavior === "poison") {
-      await process.sleep(dice.exponential(50));
-      if (!job.signal.aborted) this.#poison(process);
-      throw new Error("the poison has come too late");
-    }
     await write(0);
     const hangs = behavior === "hanging" && job.attempt === 1;
-    await process.sleep(hangs ? 3 * TIMEOUT_MS : dice.exponential(150));
-    if (hangs && job.signal.aborted) marks.hit("job timed out");
+    await process.sleep(hangs ? 3 * TIMEOUT_MS : this.#dice.exponential(150));
+    if (hangs && job.signal.aborted) this.#workload.marks.hit("job timed out");
     if (behavior === "failing" || (behavior === "flaky" && job.attempt === 1))
       throw new Error(`job ${number} fails`);
     await write(1);
-    if (this.#queue === "mail") return;
-    this.#mayStall(process, 0.05);
-    await job.finish((tx) => void tx.add(`${JOB_KEYS.finished}${number}`, 1));
+    this.#mayStall(process, 0.04);
   }
 
   #mayStall(process: WorkerProcess, probability: number): void {
