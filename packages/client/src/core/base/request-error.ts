@@ -74,6 +74,11 @@ export function invalidArgument(message: string): RequestError {
   return new RequestError(rejected("INVALID_ARGUMENT", message));
 }
 
+export function noQueuesError(): RequestError {
+  const message = "queues require cluster version 7: upgrade all nodes to Holdfast 0.7.0 or later";
+  return new RequestError({ ...rejected("CLUSTER_VERSION", message), retryable: true });
+}
+
 export function closedError(outcome: Outcome): RequestError {
   return new RequestError({
     code: "CLOSED",

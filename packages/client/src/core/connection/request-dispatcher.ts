@@ -12,6 +12,7 @@ import type { ClientLimits } from "../base/client-limits.ts";
 import {
   detailsOf,
   malformedResponseError,
+  noQueuesError,
   RequestError,
   type RequestErrorDetails,
   readRejectedError,
@@ -179,7 +180,11 @@ export class RequestDispatcher {
   }
 
   received(reply: SessionReply): void {
-    if (reply.kind === "started") return this.#adoptLimits(reply);
+    if (reply.kind === "started") {
+      this.#adoptLimits(reply);
+      // Writes may have waited for this cluster version.
+      return this.#send();
+    }
     this.#stall.received();
     switch (reply.kind) {
       case "results":
@@ -508,7 +513,9 @@ export class RequestDispatcher {
     group.awaitsReply = false;
     if (reply.retryable) return;
     if (group.calls.length === 1) {
-      this.#failGroup(group, withKnownCode(reply));
+      const isTooNew =
+        group.queueQuery && reply.code === "MALFORMED" && !this.#writes.hasSeventhLevel;
+      this.#failGroup(group, isTooNew ? detailsOf(noQueuesError()) : withKnownCode(reply));
       return;
     }
     for (const single of this.#reads.split(group)) this.#sendFrame(undefined, single);

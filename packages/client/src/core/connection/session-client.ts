@@ -394,6 +394,7 @@ export class SessionClient {
         (call) =>
           call.kind === "write" || (call.kind === "read" && call.terms.serializable !== true),
       )
+      .filter(({ rejection }) => rejection?.code !== "CLUSTER_VERSION")
       .filter(({ terms }) => terms.neededAt === undefined || terms.neededAt() !== undefined)
       .map(({ deadline, terms }) => deadline - terms.timeoutMs);
     if (starts.length === 0 || !this.#breaker.failed(Math.min(...starts), reason)) return;

@@ -1,6 +1,7 @@
 import {
   belowSeventhLevel,
   encodeBatch,
+  isOnQueues,
   newNonce,
   type Operation,
   type OperationResult,
@@ -18,7 +19,12 @@ import {
   SEVENTH_LEVEL,
 } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../base/client-limits.ts";
-import { invalidArgument, overloadedError, type RequestError } from "../base/request-error.ts";
+import {
+  invalidArgument,
+  noQueuesError,
+  overloadedError,
+  type RequestError,
+} from "../base/request-error.ts";
 import { Call, latestDeadline } from "../calls/call.ts";
 import { SESSION_ID_BYTES } from "./session-transport.ts";
 
@@ -452,17 +458,23 @@ export class WriteWindow {
     let bytes = 0;
     for (const call of queued) {
       if (calls.length >= room || call.barrier >= firstBarrier) break;
-      const isFirst = calls.length === 0;
-      if (!isFirst && bytes + call.bytes > this.#batchBytesMax) break;
-      if (!this.#fitsInFlight(call, bytes)) break;
+      if (this.#awaitsUpgrade(call)) continue;
       const isAlone = this.#alone.has(call);
-      if (isAlone && !isFirst) break;
+      if (calls.length > 0 && (isAlone || bytes + call.bytes > this.#batchBytesMax)) break;
+      if (!this.#fitsInFlight(call, bytes)) break;
       this.#unqueue(call);
       calls.push(call);
       bytes += call.bytes;
       if (isAlone) break;
     }
     return calls;
+  }
+
+  /** In flight, such a call would hold up the window, and an older node could not decode it. */
+  #awaitsUpgrade(call: WriteCall): boolean {
+    if (this.hasSeventhLevel || !isOnQueues(call.request)) return false;
+    call.rejection ??= noQueuesError();
+    return true;
   }
 
   #fitsInFlight(call: WriteCall, batchBytes: number): boolean {

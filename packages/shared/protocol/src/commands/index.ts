@@ -81,6 +81,7 @@ export type {
 export {
   belowSeventhLevel,
   isInRange,
+  isOnQueues,
   needsSeventhLevel,
   putsOf,
   sumInByteOrder,

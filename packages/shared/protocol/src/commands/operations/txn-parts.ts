@@ -48,6 +48,14 @@ export function belowSeventhLevel(operation: AnyOperation): AnyOperation {
   };
 }
 
+/** Whether an operation may change a queue. No level below 7 has a form of it. */
+export function isOnQueues(operation: AnyOperation): boolean {
+  const { kind } = operation;
+  if (kind === "txn")
+    return operation.success.some(isOnQueues) || operation.failure.some(isOnQueues);
+  return kind === "job-add" || kind === "job-claim" || kind === "queue";
+}
+
 /**
  * Returns a key that an operation adds to, and also orders against bytes. By that order, "5" is
  * greater than "29".
