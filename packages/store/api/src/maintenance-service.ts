@@ -23,7 +23,13 @@ import {
   ReplicaStoppedError,
   RequestTimedOutError,
 } from "@holdfast/replica";
-import { alarmFailure, hashKvSteps, hashStateSteps, type RowLayout } from "@holdfast/state-machine";
+import {
+  alarmFailure,
+  hashKvSteps,
+  hashStateSteps,
+  queueDrift,
+  type RowLayout,
+} from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
 import { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
 import type { Executor } from "./executor/executor.ts";
@@ -96,11 +102,15 @@ export class MaintenanceService {
   }
 
   /** Hashes all replicated state of this member. */
-  hash(context: CallContext): Promise<{ readonly hash: number; readonly storeRevision: Revision }> {
-    return this.#replica.read(
-      (point) => hashStateSteps(point, this.#layout),
-      this.#calls.read(context, false, undefined),
-    );
+  async hash(
+    context: CallContext,
+  ): Promise<{ readonly hash: number; readonly storeRevision: Revision }> {
+    const [replica, layout] = [this.#replica, this.#layout];
+    const call = this.#calls.read(context, false, undefined);
+    const { hash, storeRevision } = await replica.read((at) => hashStateSteps(at, layout), call);
+    // That hash has only the checksum of the jobs.
+    const drift = await queueDrift(layout, (page) => replica.read(page, call));
+    return { hash: (hash + drift) >>> 0, storeRevision };
   }
 
   /**

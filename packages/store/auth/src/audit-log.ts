@@ -42,6 +42,7 @@ const QUIET_OPERATIONS: ReadonlySet<string> = new Set([
   "lease-grant",
   "lease-renew",
 ]);
+const QUEUE_READS = { queues: "queue-status", dead: "queue-dead", claims: "job-take" } as const;
 const REJECTED: ReadonlySet<status> = new Set([
   status.INVALID_ARGUMENT,
   status.PERMISSION_DENIED,
@@ -179,7 +180,7 @@ export class AuditLog {
     operation: Operation | Read,
     failure: CallStatus | undefined,
   ): void {
-    const kind = "kind" in operation && operation.kind !== "keys" ? operation.kind : "range";
+    const kind = nameOf(operation);
     if (QUIET_OPERATIONS.has(kind) && !isRejection(failure)) return;
     const access = accessOf(operation);
     const request = access.isRootOnly ? operation : undefined;
@@ -287,6 +288,14 @@ function authenticationOf(metadata: Metadata): string {
 }
 
 /** A pattern is a key, or a prefix followed by `*`. */
+/** The name of an operation of the SDK. Those on queues are named after their actions. */
+function nameOf(operation: Operation | Read): string {
+  if (!("kind" in operation) || operation.kind === "keys") return "range";
+  if (operation.kind === "job-claim") return `job-${operation.action}`;
+  if (operation.kind === "queue") return `queue-${operation.change.action}`;
+  return operation.kind === "queue-query" ? QUEUE_READS[operation.of] : operation.kind;
+}
+
 function rangeOfPattern(pattern: string): KeyRange {
   if (pattern === "*") return EVERYTHING;
   const bytes = toByteString(Buffer.from(pattern));

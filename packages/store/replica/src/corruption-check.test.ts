@@ -27,6 +27,7 @@ function answers(...hashes: readonly Partial<StateHashes>[]): ReadonlyMap<Member
   );
 }
 const kv = (hash: number, compactRevision = 5) => ({ kv: { hash, compactRevision } });
+const drift = (queueDrift: number) => ({ kv: { ...kv(1).kv, queueDrift } });
 
 describe("findDiverged returns", () => {
   test.each([
@@ -38,6 +39,10 @@ describe("findDiverged returns", () => {
       answers({ rolling: 7 }, { rolling: 7 }, { rolling: 8 }),
       [3],
     ],
+    ["a member whose queues differ", answers({ queues: 8 }, { queues: 7 }, { queues: 7 }), [1]],
+    ["no member that sends no sum of queues", answers({ queues: 7 }, { queues: 7 }, {}), []],
+    ["a member whose jobs on disk differ", answers(drift(0), drift(9), drift(0)), [2]],
+    ["no member if all have the same drift", answers(drift(9), drift(9), drift(9)), []],
     ["member 0 if two hashes differ", answers(kv(1), kv(2)), [0]],
     ["member 0 if three hashes differ", answers(kv(1), kv(2), kv(3)), [0]],
     ["no member if the compact revisions differ", answers(kv(1), kv(1), kv(2, 6)), []],
@@ -57,6 +62,8 @@ class Fixture {
   readonly #net = new LinkedRequests();
   readonly time = this.#net.time;
   readonly rolling = new Map<MemberId, number>();
+  readonly queueSums = new Map<number, number>();
+  readonly queues = { isUsed: false, checksum: 0 };
   readonly members = new Map<MemberId, PeerRequests>();
   readonly checks: readonly CorruptionCheck[];
   /** The hash of each member's disk, and the time that it takes. */
@@ -122,6 +129,8 @@ class Fixture {
           point: this.point,
           layout: rowLayout(FIRST_GROUP),
           rollingHashAt: () => this.rolling.get(self),
+          queueSumAt: () => this.queueSums.get(self),
+          queues: this.queues,
           alarms: this.#table,
         },
         read: async () => {
@@ -194,6 +203,7 @@ describe("the leader", () => {
 
   test.for<[string, (fixture: Fixture) => unknown]>([
     ["a write", (fixture) => fixture.revision++],
+    ["a change of a job", ({ queues }) => queues.checksum++],
     ["the restart of a member", ({ checks }) => checks[0]?.peerConnected()],
     ["a day", ({ time }) => time.stall(UNCHANGED_EVERY_MS)],
   ])("requests the hash of the disk again only after %s", async ([, change]) => {
@@ -230,6 +240,15 @@ describe("the leader", () => {
 
     expect(fixture.alarms).toEqual([]);
     expect(fixture.failed).toEqual([3]);
+  });
+
+  test("stops a member whose queues differ after the same entries", async () => {
+    const fixture = new Fixture(3);
+    fixture.queueSums.set(1, 5).set(2, 6).set(3, 5);
+
+    await fixture.time.advance(ROLLING_EVERY_MS + 3 * CHECK_MS);
+
+    expect(fixture).toMatchObject({ failed: [2], alarms: [] });
   });
 
   test("stops serving if it differs itself", async () => {

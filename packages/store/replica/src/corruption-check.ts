@@ -38,7 +38,11 @@ export interface CorruptionCheckDeps extends DiskHashesDeps {
   readonly requests: PeerRequests;
   readonly session: Pick<NodeSession, "propose">;
   readonly state: DiskHashesDeps["state"] & {
-    readonly machine: Pick<StateMachine, "applied" | "revision" | "rollingHashAt"> & {
+    readonly machine: Pick<
+      StateMachine,
+      "applied" | "revision" | "rollingHashAt" | "queueSumAt"
+    > & {
+      readonly queues: Pick<StateMachine["queues"], "checksum">;
       readonly alarms: Pick<StateMachine["alarms"], "automatic">;
     };
   };
@@ -75,6 +79,7 @@ interface Round {
 interface DiskCheck {
   readonly id: number;
   readonly revision: Revision;
+  readonly queueSum: number;
   readonly startedAt: Millis;
   /** The members that have responded, and their results once they have finished. */
   readonly results: Map<MemberId, DiskHash | "running" | undefined>;
@@ -85,6 +90,8 @@ interface DiskCheck {
 export interface StateHashes {
   /** The hash of all applied entries up to the requested one. */
   readonly rolling?: number | undefined;
+  /** The checksum of all queues after that entry. Absent before version 0.7.0. */
+  readonly queues?: number | undefined;
   /** The hash of all keys on disk up to the requested revision. */
   readonly kv?: DiskHash | undefined;
   /** Whether a later round may get `kv`. */
@@ -102,7 +109,10 @@ export const HASHES: PeerRequest<Round, StateHashes> = {
   }),
   response: z.object({
     rolling: COUNT.optional(),
-    kv: z.object({ hash: COUNT, compactRevision: z.int().min(-1) }).optional(),
+    queues: COUNT.optional(),
+    kv: z
+      .object({ hash: COUNT, compactRevision: z.int().min(-1), queueDrift: COUNT.optional() })
+      .optional(),
     isHashing: z.boolean().optional(),
   }),
   repeatMs: CHECK_MS,
@@ -115,10 +125,10 @@ const NO_HASHES: StateHashes = Object.freeze({ rolling: undefined, kv: undefined
 
 /**
  * Compares the states of the members (decision 17). The leader requests their hashes at one log
- * index: often the rolling hash, which costs nothing, and sometimes also a hash of what is on their
- * disks. If a member differs from a majority twice in a row, it leaves service and is rebuilt. If
- * members differ and no majority agrees, the leader raises the alarm CORRUPT, which stops all
- * writes.
+ * index: often the rolling hash and the sum of the queues, which cost nothing, and sometimes also a
+ * hash of what is on their disks. If a member differs from a majority twice in a row, it leaves
+ * service and is rebuilt. If members differ and no majority agrees, the leader raises the alarm
+ * CORRUPT, which stops all writes.
  */
 export class CorruptionCheck {
   readonly #deps: CorruptionCheckDeps;
@@ -136,7 +146,12 @@ export class CorruptionCheck {
   #suspectedMembers = "";
   /** The last comparison in which all members knew the hash of their disks, and agreed. */
   #agreed:
-    | { readonly revision: Revision; readonly collected: Revision; readonly at: Millis }
+    | {
+        readonly revision: Revision;
+        readonly queueSum: number;
+        readonly collected: Revision;
+        readonly at: Millis;
+      }
     | undefined;
   #connectedAt: Millis = Number.NEGATIVE_INFINITY;
   #diskCheck: DiskCheck | undefined;
@@ -222,6 +237,7 @@ export class CorruptionCheck {
     const agreed = this.#agreed;
     const isKnown =
       agreed?.revision === this.#previous.revision &&
+      agreed.queueSum === state.machine.queues.checksum &&
       agreed.collected === state.machine.collected &&
       now - agreed.at < UNCHANGED_EVERY_MS;
     const isRested = now - this.#kvAt >= options.hashCheckMs && now >= this.#restUntil;
@@ -235,10 +251,18 @@ export class CorruptionCheck {
   }
 
   #startDiskCheck(): void {
-    const { clock, random } = this.#deps;
+    const { clock, random, state } = this.#deps;
+    const queueSum = state.machine.queues.checksum;
     const { revision } = this.#previous;
     const id = randomWireId(random);
-    this.#diskCheck = { id, revision, startedAt: clock.now(), results: new Map(), rounds: 0 };
+    this.#diskCheck = {
+      id,
+      revision,
+      queueSum,
+      startedAt: clock.now(),
+      results: new Map(),
+      rounds: 0,
+    };
   }
 
   /**
@@ -276,10 +300,10 @@ export class CorruptionCheck {
     if (check !== undefined) check.rounds++;
     const isRunning = responses.some(([, { isHashing }]) => isHashing);
     const all = new Map<MemberId, StateHashes>();
-    for (const [member, { rolling }] of responses) {
+    for (const [member, { rolling, queues }] of responses) {
       // Two early hashes that differ would look like a cluster without a majority.
       const kv = isRunning ? undefined : check?.results.get(member);
-      all.set(member, { rolling, kv: kv === "running" ? undefined : kv });
+      all.set(member, { rolling, queues, kv: kv === "running" ? undefined : kv });
     }
     const differing = findDiverged(all, core.status().membership.voters);
     if (isRunning && differing.length === 0) return;
@@ -309,6 +333,7 @@ export class CorruptionCheck {
     if (this.#connectedAt < this.#kvAt)
       this.#agreed = {
         revision: check.revision,
+        queueSum: check.queueSum,
         collected: state.machine.collected,
         at: this.#kvAt,
       };
@@ -377,11 +402,14 @@ export class CorruptionCheck {
     const { clock, state } = this.#deps;
     // The next leader knows it too.
     if (completeAgoMs !== undefined) this.#completeAt = clock.now() - completeAgoMs;
-    const rolling = state.machine.rollingHashAt(index);
-    if (revision <= 0) return { rolling, kv: undefined };
+    const applied = {
+      rolling: state.machine.rollingHashAt(index),
+      queues: state.machine.queueSumAt(index),
+    };
+    if (revision <= 0) return { ...applied, kv: undefined };
     const waitMs = check === undefined ? ANSWERS_MS : ROLLING_EVERY_MS;
     const kv = await this.#diskHashes.poll(check ?? id, revision, waitMs);
-    return kv === "running" ? { rolling, isHashing: true } : { rolling, kv };
+    return kv === "running" ? { ...applied, isHashing: true } : { ...applied, kv };
   }
 }
 
@@ -399,12 +427,18 @@ export function findDiverged(
   responses: ReadonlyMap<MemberId, StateHashes>,
   voters: readonly MemberId[],
 ): readonly (MemberId | typeof UNKNOWN_MEMBER)[] {
-  const rolling = new Map<MemberId, number>();
-  for (const [member, hashes] of responses) {
-    if (hashes.rolling !== undefined) rolling.set(member, hashes.rolling);
-  }
-  const kv = new Map(comparableKvHashes(responses));
-  const differing = new Set([...minority(rolling, voters), ...minority(kv, voters)]);
+  const known = (hashOf: (hashes: StateHashes) => number | undefined): [MemberId, number][] =>
+    [...responses].flatMap(([member, hashes]) => {
+      const hash = hashOf(hashes);
+      return hash === undefined ? [] : [[member, hash]];
+    });
+  const comparisons = [
+    known(({ rolling }) => rolling),
+    known(({ queues }) => queues),
+    known(({ kv }) => kv?.queueDrift),
+    comparableKvHashes(responses),
+  ];
+  const differing = new Set(comparisons.flatMap((hashes) => minority(new Map(hashes), voters)));
   return [...differing].sort((one, other) => one - other);
 }
 

@@ -6,7 +6,7 @@ import {
   type Revision,
   type Semaphore,
 } from "@holdfast/base";
-import { hashKvSteps, type StateMachine } from "@holdfast/state-machine";
+import { hashKvSteps, queueDrift, type StateMachine } from "@holdfast/state-machine";
 import type { ActiveState } from "./apply/applied-state.ts";
 import type { MemberContext } from "./member-context.ts";
 
@@ -19,6 +19,7 @@ export interface DiskHashesDeps extends Pick<MemberContext, "clock" | "logger" |
   readonly state: Pick<ActiveState, "read"> & {
     readonly machine: Pick<StateMachine, "layout" | "collected"> & {
       readonly point: { readonly compactRevision: Revision };
+      readonly queues: Pick<StateMachine["queues"], "isUsed">;
     };
   };
 }
@@ -27,6 +28,8 @@ export interface DiskHashesDeps extends Pick<MemberContext, "clock" | "logger" |
 export interface DiskHash {
   readonly hash: number;
   readonly compactRevision: Revision;
+  /** See {@link queueDrift}. Absent before version 0.7.0. */
+  readonly queueDrift?: number | undefined;
 }
 
 interface Job {
@@ -80,12 +83,22 @@ export class DiskHashes {
     try {
       const result = await (collected < point.compactRevision ? hashMutex.run(hash) : hash());
       if ("kind" in result) return undefined;
-      return { hash: result.hash, compactRevision: result.compactRevision };
+      const drift = await this.#queueDrift(signal);
+      return { hash: result.hash, compactRevision: result.compactRevision, queueDrift: drift };
     } catch (error) {
       if (corruptionIn(error) !== undefined) fail(error);
       if (!signal.aborted)
         logger.warn({ why: messageOf(error) }, "failed to hash the on-disk state");
       return undefined;
     }
+  }
+
+  /** The leader judges the result, so that a fault of all members does not end all of them. */
+  async #queueDrift(signal: Job["signal"]): Promise<number> {
+    const { state, logger } = this.#deps;
+    if (!state.machine.queues.isUsed) return 0;
+    const drift = await queueDrift(state.machine.layout, (page) => state.read(page, signal));
+    if (drift !== 0) logger.error({ drift }, "the jobs on disk do not match their checksum");
+    return drift;
   }
 }

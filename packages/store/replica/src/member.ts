@@ -136,6 +136,8 @@ export class Member {
   readonly corruptionCheck: CorruptionCheck;
   readonly #peers: PeerSet;
   readonly #phases: PhaseTimes;
+  /** Jobs change without a revision. */
+  #queueSum = 0;
   #settled: SettledEntry | undefined;
   #lastForwarder: MemberId | undefined;
   /** The appends of this leader that await their commit, oldest first. */
@@ -546,8 +548,10 @@ export class Member {
 
   /** The state is applied up to `index`, and no entry is being applied. */
   #advanced(index: LogIndex): void {
-    const { applied, revision, rollingHash: hash } = this.state.machine;
-    if (revision !== this.#settled?.revision) this.countRequest();
+    const { applied, revision, rollingHash: hash, queues } = this.state.machine;
+    if (revision !== this.#settled?.revision || queues.checksum !== this.#queueSum)
+      this.countRequest();
+    this.#queueSum = queues.checksum;
     this.#settled = { index, term: applied.term, revision, hash };
     this.core.applied(index);
     this.state.advanced();

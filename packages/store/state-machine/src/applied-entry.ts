@@ -3,6 +3,7 @@ import {
   batchOfEntry,
   type CommandBatch,
   decodeBatch,
+  isOnQueues,
   MalformedCommandError,
   type Operation,
 } from "@holdfast/protocol/commands";
@@ -63,6 +64,11 @@ export function prepareBatch(payload: Uint8Array): PreparedBatch | undefined {
 /** Whether the alarm `NOSPACE` would reject all operations of an encoded batch. */
 export function onlyNeedsSpace(payload: Uint8Array): boolean {
   return prepareBatch(payload)?.batch.operations.every(needsSpace) ?? true;
+}
+
+/** Whether an encoded batch has operations on queues. */
+export function changesJobs(payload: Uint8Array): boolean {
+  return prepareBatch(payload)?.batch.operations.some(isOnQueues) ?? false;
 }
 
 function decodeAndPrepare(payload: Uint8Array): PreparedBatch {

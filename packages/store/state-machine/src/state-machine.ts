@@ -82,6 +82,8 @@ export class StateMachine {
   #sessions: SessionTable;
   #collection: GarbageCollection;
   #hashes: RecentHashes = new RecentHashes(0, 0);
+  /** Begins with the first entry, because an opened state may have a part of one. */
+  #queueSums: RecentHashes | undefined;
   #state: "closed" | "ready" | "busy" = "closed";
   #lastRevision: Revision | undefined;
   #isCut = false;
@@ -103,7 +105,7 @@ export class StateMachine {
     this.#leases = new LeaseTable(this.#rows, this.layout, this.#limits);
     this.#queues = this.#queueTable();
     this.#alarms = new AlarmTable(this.#rows, this.layout);
-    this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
+    this.#auth = new AuthTable(this.#rows, this.layout, this.#leases, this.#queues);
     this.#revision = this.#revisionWriter();
     this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth, this.#limits);
     this.#collection = new GarbageCollection(this.#rows, this.layout);
@@ -122,7 +124,7 @@ export class StateMachine {
   /** What a read that starts now sees. */
   get point(): StatePoint {
     const { revision, compactRevision } = this.#meta;
-    return { revision, compactRevision, keyIndex: this.keyIndex };
+    return { revision, compactRevision, keyIndex: this.keyIndex, queueRows: this.#queues.rows };
   }
 
   /** The last entry that was applied completely. */
@@ -144,6 +146,11 @@ export class StateMachine {
    */
   rollingHashAt(index: LogIndex): number | undefined {
     return this.#hashes.at(index);
+  }
+
+  /** Like {@link rollingHashAt}, for the checksum of all queues (decision 91). */
+  queueSumAt(index: LogIndex): number | undefined {
+    return this.#queueSums?.at(index);
   }
 
   /** All garbage of compactions up to this revision is removed; -1 before the first collection. */
@@ -185,7 +192,15 @@ export class StateMachine {
 
   get queues(): Pick<
     QueueTable,
-    "all" | "totalsOffset" | "count" | "items" | "itemsMax" | "nextMs"
+    | "all"
+    | "totalsOffset"
+    | "count"
+    | "items"
+    | "itemsMax"
+    | "nextMs"
+    | "isUsed"
+    | "checksum"
+    | "removedBytes"
   > {
     return this.#queues;
   }
@@ -252,7 +267,7 @@ export class StateMachine {
     yield* this.#queues.load();
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     yield* this.#alarms.load();
-    this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
+    this.#auth = new AuthTable(this.#rows, this.layout, this.#leases, this.#queues);
     yield* this.#auth.load();
     this.#revision = this.#revisionWriter();
     this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth, this.#limits);
@@ -260,6 +275,7 @@ export class StateMachine {
     this.#collection = new GarbageCollection(this.#rows, this.layout);
     yield* this.#collection.load();
     this.#hashes = new RecentHashes(this.#meta.appliedIndex, this.#meta.rollingHash);
+    this.#queueSums = undefined;
     this.#publication.begin(this.#meta);
     this.#state = "ready";
   }
@@ -355,6 +371,8 @@ export class StateMachine {
     this.#publish();
     this.#leases.deadlines.endEntry();
     this.#hashes.add(this.#meta.rollingHash);
+    this.#queueSums?.add(this.#queues.checksum);
+    this.#queueSums ??= new RecentHashes(entry.index, this.#queues.checksum);
     this.#state = "ready";
     return results;
   }
@@ -555,6 +573,7 @@ export class StateMachine {
 
   #publish(): void {
     const workers = this.#queues.write();
+    this.#queues.rows.publish();
     this.#publication.publish(
       this.#meta,
       this.#revision.changes,

@@ -21,8 +21,10 @@ export class ClaimWaiters {
 
   constructor(replica: Pick<ReplicaApi, "onRevisions">, clock: Clock) {
     this.#clock = clock;
-    replica.onRevisions(({ workers = this.#waiting.keys() }) => {
-      for (const lease of workers) for (const wake of this.#waiting.get(lease) ?? []) wake();
+    replica.onRevisions(({ workers, isAuthChanged }) => {
+      // A worker that has lost its permission must learn that before it is assigned jobs.
+      const leases = isAuthChanged || workers === undefined ? this.#waiting.keys() : workers;
+      for (const lease of leases) for (const wake of this.#waiting.get(lease) ?? []) wake();
     });
   }
 

@@ -331,20 +331,21 @@ export class SessionStream {
       reservation = kept;
     });
     const wait = query.of === "claims" ? executor.takeClaims(query, context) : undefined;
-    const ended = (failure?: unknown): void => {
+    const ended = (isAudited: boolean, failure?: unknown): void => {
       if (wait === undefined) this.#settle(inFlight);
       else this.#waits.delete(wait);
-      this.#owner.audit?.([query], [], failure);
+      if (isAudited) this.#owner.audit?.([query], [], failure);
     };
     (wait?.result ?? executor.run(query, context)).then(
       (result) => {
         if (this.#state === "ended") reservation?.release();
         else this.#sink.readResults(message.readId, encodeQueueResult(result), FRESH, reservation);
-        ended();
+        // An idle worker has seen nothing.
+        ended(result.of !== "claims" || result.jobs.length > 0);
       },
       (failure: unknown) => {
         this.#fail({ firstSequence: 0, readId: message.readId }, failure);
-        ended(failure);
+        ended(true, failure);
       },
     );
     if (wait === undefined) return;

@@ -15,6 +15,7 @@ import {
   hashStateSteps,
   type ImportedPart,
   KEY_INDEX_LIMITS,
+  queueDrift,
   type StateMachine,
   type StatePoint,
 } from "@holdfast/state-machine";
@@ -191,6 +192,11 @@ export class ReplayedState {
   async hashState(): Promise<number> {
     const { layout } = this.#state.files.machine;
     return (await this.read((point) => hashStateSteps(point, layout))).hash;
+  }
+
+  /** See {@link queueDrift}. */
+  queueDrift(): Promise<number> {
+    return queueDrift(this.#state.files.machine.layout, (page) => this.read(page));
   }
 
   /** Opens a snapshot of the whole state. */

@@ -122,14 +122,16 @@ export class MemberLeases {
     const isDue = (lease: Lease | undefined): boolean =>
       lease !== undefined &&
       (wallRemainingMs(lease, now) <= 0 || (lease.isOpen === true && this.#core.isLeader));
+    const changesSoFar = (): number =>
+      this.#state.machine.revision + this.#state.machine.queues.removedBytes;
     let due = [...this.#state.machine.leases.all()].filter(isDue);
     let deadline = clock.now() + EXPIRY_WAIT_MS;
     while ((due.length > 0 || hasDueKeys()) && clock.now() < deadline && !this.#isStopped) {
-      const [before, revision] = [due.length, this.#state.machine.revision];
+      const [before, changes] = [due.length, changesSoFar()];
       await new Promise<void>((resume) => clock.timer(POLL_MS, resume));
       due = due.filter(({ id }) => isDue(this.#state.machine.leases.find(id)));
       // The leader knows that all of them will end, however many they are.
-      const hasProgressed = due.length < before || this.#state.machine.revision !== revision;
+      const hasProgressed = due.length < before || changesSoFar() !== changes;
       if (hasProgressed && this.#core.isLeader) deadline = clock.now() + EXPIRY_WAIT_MS;
     }
   }

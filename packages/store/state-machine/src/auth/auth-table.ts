@@ -32,6 +32,7 @@ import {
 } from "@holdfast/protocol/commands";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import { accessOf, needsNoUser } from "../operation-table.ts";
+import type { QueueTable } from "../queues/queue-table.ts";
 import { attachedPage } from "../rows/lease-row.ts";
 import { type KeyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
 import { type Access, KeySet, type Read } from "./access.ts";
@@ -80,6 +81,7 @@ export class AuthTable {
   readonly #rows: RowWriter;
   readonly #layout: RowLayout;
   readonly #leases: LeaseTable;
+  readonly #queues: Pick<QueueTable, "workersOf">;
   readonly #users = new Map<UserName, User>();
   readonly #roles = new Map<RoleName, readonly Permission[]>();
   /** The keys of each user, until the next change. */
@@ -90,7 +92,13 @@ export class AuthTable {
   #secret: Uint8Array = new Uint8Array(0);
   #tokenKeys: readonly Uint8Array[] = [];
 
-  constructor(rows: RowWriter, layout: RowLayout, leases: LeaseTable) {
+  constructor(
+    rows: RowWriter,
+    layout: RowLayout,
+    leases: LeaseTable,
+    queues: Pick<QueueTable, "workersOf">,
+  ) {
+    this.#queues = queues;
     this.#rows = rows;
     this.#layout = layout;
     this.#leases = leases;
@@ -328,7 +336,11 @@ export class AuthTable {
     }
     if (this.isRoot(name)) return undefined;
     if (!this.#users.has(name)) return { reason: "permission-denied" };
-    const isPermitted = yield* this.#permits(name, accessOf(request), user === undefined);
+    const access = accessOf(request);
+    const isPermitted =
+      (this.#revokesOwnLease(request, name) ||
+        this.#mayWriteQueuesOf(access.writtenLeases, name)) &&
+      (yield* this.#permits(name, access, user === undefined));
     return isPermitted ? undefined : { reason: "permission-denied" };
   }
 
@@ -354,6 +366,22 @@ export class AuthTable {
       if (!(yield* this.#mayWriteKeysOf(id, writes, isApplied))) return false;
     }
     return true;
+  }
+
+  /** A worker that has lost its permission can still return its jobs. */
+  #revokesOwnLease(request: Operation | Read, user: UserName): boolean {
+    const isRevocation = "kind" in request && request.kind === "lease-revoke";
+    return isRevocation && this.#leases.find(request.id)?.owner === user;
+  }
+
+  /** The claims of workers hang on a lease as its keys do. */
+  #mayWriteQueuesOf(leases: readonly bigint[], user: UserName): boolean {
+    const { writes } = this.#keysOf(user);
+    return leases.every((lease) =>
+      this.#queues
+        .workersOf(lease)
+        .every(({ queue: { name } }) => writes.covers({ from: name, to: `${name}\0` })),
+    );
   }
 
   *#mayWriteKeysOf(lease: bigint, writes: KeySet, isApplied: boolean): Steps<boolean> {

@@ -201,8 +201,9 @@ const PAGE_ROWS = 1000;
 
 /**
  * Hashes all replicated state: {@link hashKvSteps} at the latest revision, then the sessions with
- * their results, the leases with their keys, the alarms, the users and roles, the limits and the
- * TTL clock. Members that applied the same entries have equal hashes.
+ * their results, the leases with their keys, the alarms, the users and roles, the limits, the TTL
+ * clock, and the queues with their workers and the checksum of their jobs. Members that applied the
+ * same entries have equal hashes.
  */
 export function* hashStateSteps(
   point: StatePoint,
@@ -217,7 +218,7 @@ export function* hashStateSteps(
     [layout.leasePrefix, layout.attachmentEnd],
     [layout.alarmPrefix, layout.alarmEnd],
     [layout.authPrefix, layout.authEnd],
-    [layout.limitsKey, `${layout.ttlClockKey}\0`],
+    [layout.limitsKey, layout.workerEnd],
   ] as const)
     yield* addRows({ from, to }, others);
   const kv = (yield* hashKvSteps(0, point, layout)) as HashKv;

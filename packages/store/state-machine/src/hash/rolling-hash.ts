@@ -29,11 +29,13 @@ export function nextRollingHash(
 export const RECENT_HASHES = 10_000;
 
 /**
- * The rolling hash after each of the last applied entries, so that members can be compared even if
- * one has applied more entries than the other.
+ * A hash of the state after each of the last applied entries, so that members can be compared even
+ * if one has applied more entries than the other.
  */
 export class RecentHashes {
-  readonly #hashes = new Uint32Array(RECENT_HASHES);
+  /** Absent while all hashes equal the first, as the sums of a keyspace without queues do. */
+  #hashes: Uint32Array | undefined;
+  readonly #firstHash: number;
   #first: LogIndex;
   #last: LogIndex;
 
@@ -41,19 +43,21 @@ export class RecentHashes {
   constructor(index: LogIndex, hash: number) {
     this.#first = index;
     this.#last = index;
-    this.#hashes[index % RECENT_HASHES] = hash;
+    this.#firstHash = hash;
   }
 
   /** Adds the hash of the next entry and drops the oldest one. */
   add(hash: number): void {
     this.#last += 1;
-    this.#hashes[this.#last % RECENT_HASHES] = hash;
+    if (hash !== this.#firstHash)
+      this.#hashes ??= new Uint32Array(RECENT_HASHES).fill(this.#firstHash);
+    if (this.#hashes !== undefined) this.#hashes[this.#last % RECENT_HASHES] = hash;
     if (this.#last - this.#first >= RECENT_HASHES) this.#first += 1;
   }
 
   /** The hash after entry `index`; `undefined` if it is not kept. */
   at(index: LogIndex): number | undefined {
     if (index < this.#first || index > this.#last) return undefined;
-    return this.#hashes[index % RECENT_HASHES];
+    return this.#hashes?.[index % RECENT_HASHES] ?? this.#firstHash;
   }
 }

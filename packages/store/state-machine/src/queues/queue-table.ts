@@ -116,6 +116,21 @@ export class QueueTable {
     return this.#queues.size;
   }
 
+  /** Whether the keyspace has ever had a queue. */
+  get isUsed(): boolean {
+    return this.#lastNumber > 0;
+  }
+
+  /** See {@link SummedRows.publishedChecksum}. */
+  get checksum(): number {
+    return this.rows.publishedChecksum;
+  }
+
+  /** See {@link SummedRows.removedBytes}. */
+  get removedBytes(): number {
+    return this.rows.removedBytes;
+  }
+
   get itemsMax(): number {
     return Math.min(QUEUE_ITEMS_MAX, this.#limits.items);
   }
@@ -135,6 +150,7 @@ export class QueueTable {
     const [head] = yield* needRows([queuesKey]);
     if (head === undefined) return;
     [this.#lastNumber = 0, this.rows.checksum = 0] = decodeNumbers(head, "queues", 2);
+    this.rows.publish();
     yield* eachRow(queuePrefix, queueEnd, ({ key, value }) => {
       this.#addQueue(key.slice(queuePrefix.length), decodeQueue(value)).sum = sumOfRow(key, value);
     });

@@ -11,6 +11,13 @@ export function sumOfRow(key: ByteString, value: Uint8Array): number {
   return crc32c(value, 0, value.length, seed >>> 0);
 }
 
+export interface RowObserver {
+  /** A row's part of the checksum has changed. Readers do not see that yet. */
+  changed(key: ByteString, by: number): void;
+  /** Readers now see all changes so far. */
+  published(): void;
+}
+
 /**
  * Writes the rows of queues, and keeps their checksum. Jobs have no revisions at which members
  * could hash them. So members compare this sum, and each compares it with its disk (decision 91).
@@ -20,6 +27,11 @@ export class SummedRows {
   checksum = 0;
   /** By how many bytes the rows of jobs have grown since the state was opened. */
   grownBytes = 0;
+  /** The size of the rows of jobs that were deleted since the state was opened. */
+  removedBytes = 0;
+  /** The {@link checksum} of the rows that readers see. */
+  publishedChecksum = 0;
+  readonly observers: Set<RowObserver> = new Set();
   readonly #rows: RowWriter;
 
   constructor(rows: RowWriter) {
@@ -37,7 +49,9 @@ export class SummedRows {
   }
 
   removeUnread(key: ByteString, { bytes, sum }: { bytes: number; sum: number }): void {
-    this.grownBytes -= ROW_OVERHEAD_BYTES + key.length + bytes;
+    const rowBytes = ROW_OVERHEAD_BYTES + key.length + bytes;
+    this.grownBytes -= rowBytes;
+    this.removedBytes += rowBytes;
     this.replace(key, undefined, sum);
   }
 
@@ -45,8 +59,15 @@ export class SummedRows {
   replace(key: ByteString, value: Uint8Array | undefined, before: number): number {
     const sum = value === undefined ? 0 : sumOfRow(key, value);
     this.checksum = (this.checksum + sum - before) >>> 0;
+    if (this.observers.size > 0) for (const one of this.observers) one.changed(key, sum - before);
     if (value === undefined) this.#rows.delete(key);
     else this.#rows.put(key, value);
     return sum;
+  }
+
+  /** Call this in the iteration that publishes the rows. */
+  publish(): void {
+    this.publishedChecksum = this.checksum;
+    if (this.observers.size > 0) for (const one of this.observers) one.published();
   }
 }

@@ -6,6 +6,7 @@ import {
   type ReadRejection,
 } from "@holdfast/protocol/commands";
 import type { KeyIndex } from "../key-index/key-index.ts";
+import type { SummedRows } from "../queues/summed-rows.ts";
 import type { OpenBlock } from "../rows/block.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 import type { ResponseBudget } from "./response-budget.ts";
@@ -16,6 +17,7 @@ export interface StatePoint {
   /** -1 before the first compaction. */
   readonly compactRevision: Revision;
   readonly keyIndex: KeyIndex;
+  readonly queueRows: SummedRows;
 }
 
 /** The oldest and the latest revision that a read may ask for. */

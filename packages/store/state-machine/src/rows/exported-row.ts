@@ -1,8 +1,10 @@
 import type { ByteString, Revision, Row } from "@holdfast/base";
 import type { TtlTime } from "@holdfast/protocol/commands";
+import { readyCount } from "../queues/queue-table.ts";
 import { type BlockEvent, BlockTable, readBlockEvent } from "./block.ts";
 import { decodeCurrent } from "./current-row.ts";
 import { decodeLease, idOfLease } from "./lease-row.ts";
+import { decodeQueue } from "./queue-row.ts";
 import { blockOf, keyOfCurrent, type RowLayout } from "./row-layout.ts";
 import { decodeTtlClock } from "./ttl-clock-row.ts";
 
@@ -50,4 +52,20 @@ export function exportedRow({ key, value }: Row, layout: RowLayout): ExportedRow
     if (!table.isGarbageCollected(ordinal)) events.push(readBlockEvent(id, value, ordinal));
   }
   return { kind: "events", events };
+}
+
+/**
+ * Returns the name of a queue and the number of its jobs, which no other store can import;
+ * `undefined` for the rows of anything else.
+ *
+ * @throws CorruptRowError
+ */
+export function jobsInRow(
+  { key, value }: Row,
+  { queuePrefix, queueEnd }: RowLayout,
+): { readonly queue: ByteString; readonly jobs: number } | undefined {
+  if (key < queuePrefix || key >= queueEnd) return undefined;
+  const state = decodeQueue(value);
+  const jobs = readyCount(state) + state.delayed + state.running + state.dead;
+  return { queue: key.slice(queuePrefix.length), jobs };
 }
