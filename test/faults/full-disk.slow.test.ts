@@ -4,6 +4,7 @@ import { UniqueWrites } from "@holdfast/chaos";
 import { connect, EtcdEndpoint } from "@holdfast/client";
 import { eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { beforeEach, expect, test } from "vitest";
+import { fillAndFinishJobs } from "../support/full-queue.ts";
 import { expectLinearizable } from "../support/history-checks.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
@@ -112,6 +113,17 @@ test("with all disks full, nodes reject puts with etcd's error, serve reads and 
   await eventually(() => client.put("late", "3"), WITHIN);
   expect((await client.get("late"))?.text()).toBe("3");
   await untilAllCaughtUp(cluster);
+});
+
+test("a node whose volume is full of jobs lets a new worker finish them, and then has space", {
+  tags: "release",
+  timeout: 120_000,
+}, async () => {
+  await using directory = await temporaryDirectory();
+  await using _disk = await SmallDisk.mount(join(directory.path, "n1"), 400 * MIB);
+  await using cluster = await startCluster({ nodes: 1, directory: directory.path });
+
+  await fillAndFinishJobs(cluster, { count: 1_000, bytes: 500_000 });
 });
 
 test("a node that fills its volume stops puts early, and continues by itself after a deletion", async () => {

@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
 import type { Holdfast } from "@holdfast/client";
-import { eventually } from "@holdfast/testkit";
+import { eventually, startCluster } from "@holdfast/testkit";
 import { beforeEach, expect, test } from "vitest";
 import { etcdctl } from "../etcd/etcd-tools.ts";
+import { fillAndFinishJobs } from "../support/full-queue.ts";
 import { grpcCall } from "../support/grpc-call.ts";
 import { lineWith } from "../support/line-with.ts";
 import { requireTool } from "../support/require-tool.ts";
@@ -86,6 +87,12 @@ test("a full store rejects puts, accepts deletions, and then accepts puts again"
   });
   expect(await succeeds("put", "key", "value")).toBe("OK\n");
 }, 60_000);
+
+test("a store full of jobs rejects new ones, lets a new worker finish them, and then has space", async () => {
+  await using own = await startCluster({ nodes: 1, limits: { quotaBytes: QUOTA_BYTES } });
+
+  await fillAndFinishJobs(own, { count: LARGE_WRITES_MAX, bytes: VALUE_BYTES });
+}, 90_000);
 
 test("holdfast cluster alarm lists and disarms alarms, with the names of their members", async () => {
   const [address = ""] = cluster().endpoints;

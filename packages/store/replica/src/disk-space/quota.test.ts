@@ -38,6 +38,7 @@ class Fixture {
   readonly files = { store: { whenDurable: () => this.flushing, flush: () => this.flushing } };
   automatic: Alarm[] = [];
   byClients: Alarm[] = [];
+  readonly queues = { isUsed: false, removedBytes: 0 };
   readonly revisions = { revision: 1, compactRevision: -1, collected: -1 };
 
   constructor(quotaBytes = QUOTA) {
@@ -70,7 +71,12 @@ class Fixture {
       all: () => [...this.automatic, ...this.byClients],
       automatic: () => this.automatic,
     };
-    return { ...this.revisions, alarms, limits: { revisionBytes: 60 * MIB, items: 1 } };
+    return {
+      ...this.revisions,
+      alarms,
+      queues: this.queues,
+      limits: { revisionBytes: 60 * MIB, items: 1 },
+    };
   }
 
   measured({ share }: { readonly share: number }): void {
@@ -399,4 +405,22 @@ test("a defragmentation ends only when an open snapshot no longer holds the spac
   await fixture.checks(1);
 
   expect(bytesAtEnd).toBe(100);
+});
+
+test("the space of ended jobs is freed without a compaction, and the alarm clears", async () => {
+  const fixture = new Fixture();
+  fixture.queues.isUsed = true;
+  fixture.bytes = fixture.liveBytes = 2 * QUOTA + 64 * MIB;
+  await fixture.checks(20);
+  expect(fixture.automatic).toHaveLength(1);
+  const passes = () => fixture.done.filter((step) => step === "freed space").length;
+  const before = passes();
+  await fixture.checks(20);
+  expect(passes()).toBe(before);
+
+  fixture.queues.removedBytes = fixture.bytes;
+  fixture.liveBytes = 0;
+  await fixture.checks(20);
+
+  expect(fixture).toMatchObject({ bytes: 0, automatic: [] });
 });

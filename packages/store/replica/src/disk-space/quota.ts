@@ -46,6 +46,7 @@ export interface QuotaMonitorDeps {
       "revision" | "compactRevision" | "collected" | "limits"
     > & {
       readonly alarms: Pick<StateMachine["alarms"], "all" | "automatic">;
+      readonly queues: SpaceReclaimerDeps["state"]["machine"]["queues"];
     };
   };
   /** Returns the size of the active state; `undefined` before it is open. */

@@ -7,13 +7,20 @@ export interface SpaceReclaimerDeps {
   readonly clock: Clock;
   readonly state: {
     readonly files: { readonly store: Pick<StateStore, "flush" | "whenDurable"> };
-    readonly machine: Pick<StateMachine, "collected">;
+    readonly machine: Pick<StateMachine, "collected"> & {
+      readonly queues: Pick<StateMachine["queues"], "isUsed" | "removedBytes">;
+    };
   };
   /** Returns the size of the active state; `undefined` before it is open. */
-  size(): Pick<StateSize, "compact"> | undefined;
+  size(): Pick<StateSize, "bytes" | "compact"> | undefined;
 }
 
-/** Compacts the engine, one pass at a time, so that collected history leaves the disk. */
+/** Ended jobs are worth a pass if they took this share of the state. */
+const JOBS_SHARE_MIN = 0.01;
+
+/**
+ * Compacts the engine, one pass at a time, so that collected history and ended jobs leave the disk.
+ */
 export class SpaceReclaimer {
   readonly #deps: SpaceReclaimerDeps;
   /** The last pass, whether or not it succeeded. `revision` is the collected one at its start. */
@@ -32,6 +39,8 @@ export class SpaceReclaimer {
   needsAnotherPass = false;
   /** Resolves when the snapshots that pinned files during the last pass are closed. */
   #heldUntil: Promise<void> | undefined;
+  /** See `QueueTable.removedBytes`; as of the start of the last pass. */
+  #removedJobBytes: number | undefined;
   #running: Promise<void> | undefined;
 
   constructor(deps: SpaceReclaimerDeps) {
@@ -41,7 +50,16 @@ export class SpaceReclaimer {
   /** Whether no pass is running and one would free space. */
   get isDue(): boolean {
     if (this.#running !== undefined) return false;
-    return this.needsAnotherPass || this.#deps.state.machine.collected > this.last.revision;
+    const hasHistory = this.#deps.state.machine.collected > this.last.revision;
+    return this.needsAnotherPass || hasHistory || this.#hasEndedJobs;
+  }
+
+  /** Jobs may also have ended before this member started, or in a snapshot that it installed. */
+  get #hasEndedJobs(): boolean {
+    const { isUsed, removedBytes } = this.#deps.state.machine.queues;
+    const before = this.#removedJobBytes ?? Number.POSITIVE_INFINITY;
+    const bytesMin = JOBS_SHARE_MIN * (this.#deps.size()?.bytes ?? 0);
+    return isUsed && (removedBytes < before || removedBytes - before > bytesMin);
   }
 
   /** Starts a pass, or joins the running one. */
@@ -65,6 +83,7 @@ export class SpaceReclaimer {
     const { clock, state } = this.#deps;
     const size = this.#deps.size();
     const revision = state.machine.collected;
+    this.#removedJobBytes = state.machine.queues.removedBytes;
     let startedAt: Millis | undefined;
     const start = (): void => {
       startedAt = clock.now();
