@@ -113,6 +113,7 @@ export class DrillSchedule {
         history,
         signal,
         revision: this.#replica.status().revision,
+        index: this.#replica.archivePoint()?.index ?? 0,
         hashAt: (revision) => this.#hashAt(revision),
       });
       this.#provenAt = wallTime();

@@ -1,4 +1,4 @@
-import { below, HoldfastError, type Revision } from "@holdfast/base";
+import { below, HoldfastError, type LogIndex, type Revision } from "@holdfast/base";
 import type { HashKv } from "@holdfast/protocol/commands";
 import type { ReplayedState } from "@holdfast/replica";
 import { type ArchiveObject, hex32, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
@@ -17,6 +17,8 @@ export interface DrillRequest {
   readonly signal?: AbortSignal | undefined;
   /** The cluster's current revision. The backup must reach it. */
   readonly revision: Revision;
+  /** The same for the last applied entry, because jobs have no revisions. */
+  readonly index: LogIndex;
   /**
    * Returns the hash of the cluster's keys at a revision; `undefined` if it does not have the
    * revision any more, or not yet.
@@ -55,8 +57,8 @@ const COMPARE_AGAIN_MS = 1_000;
  *
  * - the newest one and a random earlier one, with the cluster's hashes of all keys and their
  *   history;
- * - the one whose hash the leader has recorded, which also covers leases, sessions, users and
- *   roles.
+ * - the one whose hash the leader has recorded, which also covers leases, sessions, users,
+ *   roles and queues.
  *
  * @throws SnapshotFileCorruptError with the name of the object, DrillFailedError,
  * NotRestorableError, BackupTargetError
@@ -76,6 +78,7 @@ export async function runDrill(host: BackupHost, request: DrillRequest): Promise
     // The node that hashed may not have applied the newest compaction yet.
     const isBehind = expected.compactRevision < state.point.compactRevision;
     await compareKeys(state, (isBehind && (await request.hashAt(revision))) || expected);
+    await checkJobs(state);
   });
   const isCompared =
     earlier !== undefined &&
@@ -110,11 +113,10 @@ export async function runDrill(host: BackupHost, request: DrillRequest): Promise
 export async function drillWithoutCluster(host: BackupHost, history: History): Promise<Revision> {
   await checkObjects(history, host.store);
   const checkpoint = await recordedHash(history, host.store);
-  return withRestoredState(
-    host,
-    { history, point: {}, checkpoint },
-    async ({ state }) => state.point.revision,
-  );
+  return withRestoredState(host, { history, point: {}, checkpoint }, async ({ state }) => {
+    await checkJobs(state);
+    return state.point.revision;
+  });
 }
 
 /**
@@ -134,11 +136,16 @@ async function hashNewest(
     request.signal?.throwIfAborted();
     const history = await readHistory(store, request.history.id);
     const newest = history.endOf(history.snapshotsFor({})[0] as ArchiveObject);
-    const expected = newest.revision < current ? undefined : await request.hashAt(newest.revision);
+    const isBehind = newest.revision < current || newest.last < request.index;
+    const expected = isBehind ? undefined : await request.hashAt(newest.revision);
     if (expected !== undefined) return { history, newest, expected };
     if (comparison === COMPARISONS_MAX) {
+      const [unit, end, wanted] =
+        isBehind && newest.revision >= current
+          ? ["log entry", newest.last, request.index]
+          : ["revision", newest.revision, current];
       throw new NotRestorableError(
-        `the backup is lagging behind the cluster: it ends at revision ${newest.revision}, but the cluster was at revision ${current}`,
+        `the backup is lagging behind the cluster: it ends at ${unit} ${end}, but the cluster was at ${unit} ${wanted}`,
       );
     }
     await new Promise<void>((resume) => clock.timer(COMPARE_AGAIN_MS, resume));
@@ -183,6 +190,13 @@ async function compareKeys(state: ReplayedState, expected: ClusterHash): Promise
   );
 }
 
+async function checkJobs(state: ReplayedState): Promise<void> {
+  if ((await state.queueDrift()) === 0) return;
+  throw new DrillFailedError(
+    `hash mismatch at revision ${state.point.revision}: the restored jobs do not match their checksum`,
+  );
+}
+
 /** Returns the comparison with the hash that the leader has recorded last. */
 async function recordedHash(
   history: History,
@@ -200,7 +214,7 @@ async function recordedHash(
     const hash = await state.hashState();
     if (hash === stateHash) return;
     throw new DrillFailedError(
-      `hash mismatch at revision ${object.revision}: the restored keys, leases and users have ${hex32(hash)}, but the leader recorded ${hex32(stateHash)}`,
+      `hash mismatch at revision ${object.revision}: the restored keys, leases, users and queues have ${hex32(hash)}, but the leader recorded ${hex32(stateHash)}`,
     );
   };
   return { index: object.last, reached };

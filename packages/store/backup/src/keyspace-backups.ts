@@ -3,6 +3,7 @@ import {
   HoldfastError,
   hexId,
   type Logger,
+  type LogIndex,
   messageOf,
   RepeatedTask,
   type Revision,
@@ -12,6 +13,7 @@ import type { Replica } from "@holdfast/replica";
 import { writeInventory } from "./archive/archived-inventory.ts";
 import { developmentHistories } from "./archive/development-names.ts";
 import { keyspaceStore, writeSettings } from "./archive/keyspace-archive.ts";
+import { changesJobsAfter } from "./archive/later-jobs.ts";
 import { readHistories, readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
@@ -102,23 +104,36 @@ export class KeyspaceBackups {
    * Returns the highest revision that the target can restore of a keyspace, if there is any.
    *
    * @param name `undefined` for `default`
+   * @param after tells whether the entries after this one change jobs
    * @throws BackupTargetError
    */
   async newest(
     name: string | undefined,
     id: ClusterId,
+    after: LogIndex,
   ): Promise<
-    { readonly target: string; readonly history: string; readonly revision: Revision } | undefined
+    | {
+        readonly target: string;
+        readonly history: string;
+        readonly revision: Revision;
+        readonly hasLaterJobs: boolean;
+      }
+    | undefined
   > {
-    const { store } = this.#host;
-    const histories = await readOwnHistories(
-      name === undefined ? store : keyspaceStore(store, name),
-      hexId(id),
-    );
+    const store = name === undefined ? this.#host.store : keyspaceStore(this.#host.store, name);
+    const histories = await readOwnHistories(store, hexId(id));
     const [end] = histories
       .flatMap((history) => history.intact.ranges().at(-1)?.to ?? [])
-      .sort((a, b) => b.revision - a.revision);
-    return end && { target: this.#settings().target, history: end.history, revision: end.revision };
+      .sort((a, b) => b.revision - a.revision || b.last - a.last);
+    const history = histories.find((each) => each.id === end?.history);
+    if (end === undefined || history === undefined) return undefined;
+    const hasLaterJobs = await changesJobsAfter(history.intact, store, after);
+    return {
+      target: this.#settings().target,
+      history: history.id,
+      revision: end.revision,
+      hasLaterJobs,
+    };
   }
 
   /**

@@ -6,6 +6,7 @@ import {
   corruptionError,
   decodeBlocks,
   hashEntries,
+  hasJobChanges,
 } from "./archive/archive-blocks.ts";
 import { type ArchiveObject, isoTime, nameOf } from "./archive/archive-objects.ts";
 import { JUMP_MS_MIN } from "./archive/clock-marks.ts";
@@ -183,6 +184,8 @@ class Replay {
   #currentAt = 0;
   /** In a restore to a time, the state has this entry whatever its date is. */
   #certain: LogIndex = 0;
+  /** The outage in which a restore to a time has ended, although no key changed in it. */
+  #outage: { readonly since: number; readonly until: number } | undefined;
 
   constructor(host: BackupHost, read: ReadObject, request: StateRequest, state: ReplayedState) {
     this.#host = host;
@@ -260,6 +263,12 @@ class Replay {
           ...block,
           entries: entries.filter(({ index }) => index <= this.#end),
         });
+      if (this.#outage?.until === block.time && hasJobChanges(entries)) {
+        const [since, until] = [this.#outage.since, block.time].map(isoTime);
+        throw this.#rejection(
+          `was interrupted from ${since} to ${until}; it contains the changes of jobs from that period, but not their timestamps: use --at with one of these two times`,
+        );
+      }
     }
     if (this.#read.index !== object.last) throw corruptionError(name);
     if (this.#read.hash !== object.hash)
@@ -309,7 +318,9 @@ class Replay {
     this.#end = this.#state.applied;
     const since = Math.max(this.#currentAt, block.since);
     const { revision } = this.#state.point;
-    if (time - since <= UNKNOWN_MS_MAX || block.revision === revision) return;
+    if (time - since <= UNKNOWN_MS_MAX) return;
+    this.#outage = { since, until: block.time };
+    if (block.revision === revision) return;
     throw this.#rejection(
       `was interrupted from ${isoTime(since)} to ${isoTime(block.time)}; it contains the changes from that period, but not their timestamps: use --revision, from ${revision} to ${block.revision}`,
     );

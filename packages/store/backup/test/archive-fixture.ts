@@ -120,6 +120,22 @@ export class TestArchive {
     return name;
   }
 
+  /** Archives entries without a revision after entry `last`, each in a block of the same time. */
+  async logAfter(last: number, operations: readonly Operation[], time: number): Promise<void> {
+    const entries = operations.map((operation, at): Entry => {
+      const batch = { session: SESSION, firstSequence: last * PUTS + at, ackedBelow: 0 };
+      const payload = encodeBatch({ ...batch, operations: [operation] });
+      return { index: last + 1 + at, term: 1, kind: "commands", payload };
+    });
+    const { hash: hashBefore, revision, ...before } = objectFor("recent", 1, last);
+    const range = { first: last + 1, last: last + entries.length };
+    const hash = hashEntries(hashBefore, entries);
+    await this.store.write(
+      nameOf({ ...before, ...range, revision, hashBefore, hash, time }),
+      entries.map((entry) => encodeBlock({ since: 0, time, revision, entries: [entry] })),
+    );
+  }
+
   /** Archives a snapshot of the state after entry `last`. */
   async snapshot(last: number, writer = ""): Promise<string> {
     const name = nameOf(objectFor("snapshots", 1, last));

@@ -69,6 +69,22 @@ test("a time during an outage of the target is rejected, with the revisions of t
   );
 });
 
+test("an outage without a new revision is rejected only if it has changed a queue", async () => {
+  const grant = { kind: "lease-grant", id: 1n, ttlSeconds: 60 } as const;
+  const pause = { kind: "queue", queue: Uint8Array.of(1), change: { action: "pause" } } as const;
+  const [quiet, busy] = [await TestArchive.create(), await TestArchive.create()];
+  for (const archive of [quiet, busy]) await archive.snapshot(3);
+  await quiet.logAfter(3, [grant], 60_000);
+  await busy.logAfter(3, [grant, pause], 60_000);
+
+  expect(await quiet.restore({ time: 30_000 })).toMatchObject({ applied: 3 });
+  await expect(busy.restore({ time: 30_000 })).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[NotRestorableError: the backup of cluster abc.0 was interrupted from 1970-01-01T00:00:00.003Z to 1970-01-01T00:01:00.000Z; it contains the changes of jobs from that period, but not their timestamps: use --at with one of these two times]`,
+  );
+  expect(await busy.restore({ time: 3 })).toMatchObject({ applied: 3 });
+  expect(await busy.restore({ time: 60_000 })).toMatchObject({ applied: 5 });
+});
+
 test("a snapshot during an outage does not show that no later entry existed at its time", async () => {
   const archive = await TestArchive.create();
   await archive.log(2, 3);

@@ -30,6 +30,7 @@ async function drill(archive: TestArchive, last: number, differs = (_revision: n
   return runDrill(archive.host, {
     history: await archive.history(),
     revision: revisionAt(last),
+    index: last,
     hashAt,
   });
 }

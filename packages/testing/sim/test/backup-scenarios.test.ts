@@ -155,6 +155,23 @@ test("the plan of a recovery names the later writes of the backup", async () => 
   );
 });
 
+test("the plan of a recovery says that the backup has later jobs, which have no revision", async () => {
+  const { scenario } = await start(3);
+  const [survivor, other] = scenario.followers;
+  const lost = [scenario.leader, other];
+  scenario.turnOff(survivor, false);
+  await scenario.call(scenario.connect().queue("jobs").add(1));
+  await scenario.run(5_000);
+  for (const machine of lost) scenario.turnOff(machine, false);
+  scenario.start(survivor);
+  await scenario.run(3_000);
+
+  const planning = survivor.process?.node?.recovery.plan(lost.map(({ name }) => name));
+  const plan = await scenario.call(Promise.resolve(planning));
+
+  expect(plan?.keyspaces[0]?.problems).toEqual([expect.stringContaining("changes of jobs")]);
+});
+
 /** Three nodes whose target holds the first upload and the first removal of a merged object. */
 async function startBeforeMerge() {
   const { scenario, target, write, restore } = await start(3, { snapshotEveryMs: 60_000 });

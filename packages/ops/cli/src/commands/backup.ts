@@ -224,7 +224,12 @@ async function drill(
   }
   const members = up.filter(({ clusterId }) => clusterId === first.clusterId);
   const hashAt = (revision: number) => hashOfCluster(members, revision, timeoutOf(options));
-  const passed = await backup.runDrill(host, { history, revision: first.revision, hashAt });
+  const passed = await backup.runDrill(host, {
+    history,
+    revision: first.revision,
+    index: first.raftAppliedIndex,
+    hashAt,
+  });
   const { revision, earlierRevision, objects, bytes, seconds } = passed;
   const earlier = earlierRevision === undefined ? "" : `, and so does revision ${earlierRevision}`;
   const of =

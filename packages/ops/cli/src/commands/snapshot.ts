@@ -3,6 +3,7 @@ import { codeOf, type Millis } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
+import { warnOfOmittedJobs } from "../omitted-jobs.ts";
 import type { AnonymousOption } from "../secured-data.ts";
 import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
 import { onDisk } from "../snapshot/local-file.ts";
@@ -152,6 +153,10 @@ export async function snapshotExport(
   );
   bar.stop();
   await write(terminal.out, summaryText(terminal, { ...summary, file: etcdFile }, options.output));
+  await warnOfOmittedJobs(terminal, summary.jobs, {
+    action: "export",
+    remedy: "etcd has no queues, so let the workers finish them, and export a new snapshot",
+  });
   return EXIT.ok;
 }
 

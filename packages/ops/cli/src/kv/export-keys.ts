@@ -1,11 +1,12 @@
 import { lstat, open, rm } from "node:fs/promises";
 import { hasSharedLease, isDeadlineId } from "@holdfast/backup";
-import { countOf } from "@holdfast/base";
+import { type ByteString, codeOf, countOf, toByteString } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import type { Entry, Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { type Confirmation, confirmAllKeys } from "../key-arguments.ts";
+import { warnOfOmittedJobs } from "../omitted-jobs.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -47,11 +48,19 @@ export async function exportKeys(
   const isStdout = path === "-";
   // The progress bar must not overwrite exported lines.
   const screen = isStdout ? { ...terminal, isInteractive: !terminal.isInteractive } : terminal;
+  let jobs: ReadonlyMap<ByteString, number> = new Map();
   const run = (sink: Sink) =>
-    withStore(terminal, options, (store) => streamKeys(screen, store, sink, options));
+    withStore(terminal, options, async (store) => {
+      jobs = await jobsOf(store, options.prefix ?? "");
+      return streamKeys(screen, store, sink, options);
+    });
   const summary = await (isStdout ? run(toStream(terminal.out)) : toFile(path, run));
   const text = options.output === "json" ? JSON.stringify(summary) : describe(summary);
   await write(isStdout ? terminal.err : terminal.out, `${text}\n`);
+  await warnOfOmittedJobs(terminal, jobs, {
+    action: "export",
+    remedy: "holdfast snapshot save includes them",
+  });
   if (summary.missing === 0) return EXIT.ok;
   const others = isStdout ? "the output" : `${path}${INCOMPLETE}`;
   await write(
@@ -59,6 +68,21 @@ export async function exportKeys(
     `error: the export lacks ${countOf(summary.missing, "leased key")}, which only their owners can put again; ${others} has all other keys\n`,
   );
   return EXIT.conflict;
+}
+
+/** Counts the jobs of the queues whose names have a prefix. */
+async function jobsOf(store: Holdfast, prefix: string): Promise<ReadonlyMap<ByteString, number>> {
+  const jobs = new Map<ByteString, number>();
+  try {
+    for await (const { name, ready, delayed, running, dead } of store.queues({ prefix })) {
+      const count = ready + delayed + running + dead;
+      if (count > 0) jobs.set(toByteString(Buffer.from(name)), count);
+    }
+  } catch (error) {
+    // An older cluster has no queues.
+    if (codeOf(error) !== "CLUSTER_VERSION") throw error;
+  }
+  return jobs;
 }
 
 async function streamKeys(

@@ -160,7 +160,10 @@ function addKv({ program, action }: Context): void {
         "holdfast kv export config.jsonl --prefix config/",
         'one line per key: {"key":"config/a","value":"1"}',
       ],
-      ["holdfast kv export - | gzip > keys.jsonl.gz", "all keys, but no history, users or roles"],
+      [
+        "holdfast kv export - | gzip > keys.jsonl.gz",
+        "all keys, but no history, jobs, users or roles",
+      ],
       [
         "holdfast kv export cart.jsonl --prefix cart/ --rev 41",
         "to undo a deletion at revision 42, then run holdfast kv import cart.jsonl --if-absent",

@@ -53,7 +53,7 @@ function addStatus(snapshot: HoldfastCommand, { action }: Context): void {
 function addExport(snapshot: HoldfastCommand, { action }: Context): void {
   snapshot
     .command("export <file> <etcd-file>")
-    .description("convert a snapshot file to etcd's format, without users and roles")
+    .description("convert a snapshot file to etcd's format, without users, roles and jobs")
     .addOption(allowAnonymousOption())
     .option(
       "--trust-clock",

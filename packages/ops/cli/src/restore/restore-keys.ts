@@ -4,6 +4,7 @@ import { EXIT } from "../exit-codes.ts";
 import { timeoutOf, wholeNumber } from "../global-options.ts";
 import { confirmPrefixes } from "../key-arguments.ts";
 import { clusterTimeOf } from "../kv/cluster-time.ts";
+import { warnOfOmittedJobs } from "../omitted-jobs.ts";
 import { field } from "../output/printable.ts";
 import { showResult } from "../output/show-result.ts";
 import { hasAuthentication, openClusterError } from "../secured-data.ts";
@@ -40,7 +41,7 @@ export async function restoreKeys(
     if (isDryRun && output !== "json")
       await writeData(terminal, `${as}\t${field(terminal, key)}\n`);
   };
-  const keys = await reader.withFile(async (file, listener) => {
+  const { jobs, ...keys } = await reader.withFile(async (file, listener) => {
     const mayExpose =
       options.allowAnonymous !== true && !(await hasAuthentication(terminal, options));
     if (mayExpose && (await readSnapshot(file, listener)).hasAuth)
@@ -63,6 +64,10 @@ export async function restoreKeys(
   });
   const text = reader.sourceLine + summary(keys, isDryRun);
   await showResult(terminal, options, { ...keys, restored: reader.source }, text);
+  await warnOfOmittedJobs(terminal, jobs, {
+    action: "restore",
+    remedy: "holdfast backup restore-keyspace and restore-cluster include them",
+  });
   if (keys.leased === 0 || options.skipLeased === true) return EXIT.ok;
   await write(
     terminal.err,

@@ -1,5 +1,5 @@
-import { type FoundKey, readKeys } from "@holdfast/backup";
-import { equalBytes } from "@holdfast/base";
+import { type FoundKey, readKeys, type SnapshotSummary } from "@holdfast/backup";
+import { equalBytes, toByteString } from "@holdfast/base";
 import type { Entry, Holdfast } from "@holdfast/client";
 import { type ConditionalPut, writeChanges, writeIfUnchanged } from "../import/write-changes.ts";
 import type { ClusterTime } from "../kv/cluster-time.ts";
@@ -49,9 +49,12 @@ type Counts = Record<keyof RestoredKeys, number>;
 
 /**
  * Writes the keys with a prefix in a snapshot to a running cluster, unless they have the same
- * values. Deletes no keys. A key with a TTL gets the rest of that time.
+ * values. Deletes no keys. A key with a TTL gets the rest of that time. Also returns the jobs
+ * with the prefix, which it leaves out.
  */
-export async function restorePrefix(request: PrefixRestore): Promise<RestoredKeys> {
+export async function restorePrefix(
+  request: PrefixRestore,
+): Promise<RestoredKeys & Pick<SnapshotSummary, "jobs">> {
   const { store, file, keyspace, isOneKey, lostAfter = 0, progress, restored } = request;
   const oldPrefix = Buffer.from(request.prefix);
   const newPrefix = Buffer.from(request.into);
@@ -68,7 +71,7 @@ export async function restorePrefix(request: PrefixRestore): Promise<RestoredKey
     const { value, modRevision: revision } = found;
     return { key, value, revision, lease: 0n, ttlSeconds, replaces: present?.modRevision };
   };
-  await readKeys(file, oldPrefix, {
+  const { jobs } = await readKeys(file, oldPrefix, {
     keyspace,
     progress,
     wallMs: () => request.time.earliestMs(),
@@ -85,7 +88,11 @@ export async function restorePrefix(request: PrefixRestore): Promise<RestoredKey
       }
     },
   });
-  return counts;
+  const start = toByteString(oldPrefix);
+  const ofPrefix = [...jobs].filter(([name]) =>
+    isOneKey ? name === start : name.startsWith(start),
+  );
+  return { ...counts, jobs: new Map(ofPrefix) };
 }
 
 function remainingSeconds({ lifetime }: FoundKey, now: number): number | undefined {

@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib";
 import type { LogIndex, Revision } from "@holdfast/base";
 import type { Entry, EntryKind } from "@holdfast/raft";
-import { nextRollingHash } from "@holdfast/state-machine";
+import { changesJobs, nextRollingHash } from "@holdfast/state-machine";
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 
 /** Entries that were archived together. An object of the log is a sequence of blocks. */
@@ -123,6 +123,11 @@ export function hashEntries(before: number, entries: readonly Entry[]): number {
       nextRollingHash(hash, { index, term, payload: kind === "commands" ? payload : undefined }),
     before,
   );
+}
+
+/** Whether entries may change jobs, which no revision shows. */
+export function hasJobChanges(entries: readonly Entry[]): boolean {
+  return entries.some(({ kind, payload }) => kind === "commands" && changesJobs(payload));
 }
 
 /** CRC-32 of the whole block except the checksum itself. */

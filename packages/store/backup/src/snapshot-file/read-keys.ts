@@ -13,7 +13,7 @@ import {
 } from "@holdfast/protocol/commands";
 import { type BlockEvent, exportedRow, resumeTtlClock, rowLayout } from "@holdfast/state-machine";
 import { readSnapshot } from "../etcd-file/read-snapshot.ts";
-import type { SnapshotListener } from "./read-snapshot-file.ts";
+import type { SnapshotListener, SnapshotSummary } from "./read-snapshot-file.ts";
 
 /** The latest entry of a key. */
 export interface FoundKey extends BlockEvent {
@@ -41,7 +41,7 @@ export async function readKeys(
   file: string,
   prefix: Uint8Array,
   { found, progress, keyspace, wallMs }: KeysListener,
-): Promise<void> {
+): Promise<SnapshotSummary> {
   const layout = rowLayout(FIRST_GROUP);
   const start = toByteString(prefix);
   const revisions = new Map<ByteString, Revision>();
@@ -79,9 +79,10 @@ export async function readKeys(
       if (latest.length > 0) await found(latest.map(withLifetime));
     }
   };
-  await readSnapshot(file, { keyspace, rows: collect, progress: reportHalf(0) });
+  const summary = await readSnapshot(file, { keyspace, rows: collect, progress: reportHalf(0) });
   if (revisions.size > 0)
     await readSnapshot(file, { keyspace, rows: select, progress: reportHalf(1) });
+  return summary;
 }
 
 /**

@@ -1,8 +1,15 @@
 import { createHash, type Hash } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
-import { crc32c, FIRST_GROUP, messageOf, type Revision, type Row } from "@holdfast/base";
+import {
+  type ByteString,
+  crc32c,
+  FIRST_GROUP,
+  messageOf,
+  type Revision,
+  type Row,
+} from "@holdfast/base";
 import { useNativeCrc32c } from "@holdfast/base/node";
-import { CorruptRowError, decodeMeta, rowLayout } from "@holdfast/state-machine";
+import { CorruptRowError, decodeMeta, jobsInRow, rowLayout } from "@holdfast/state-machine";
 import {
   EarlierBuildError,
   RowStreamDecoder,
@@ -28,6 +35,8 @@ import {
 export interface SnapshotSummary extends SnapshotFileHeader {
   /** Number of keys, without deleted ones. */
   readonly keys: number;
+  /** The number of jobs in each queue that has some, by the bytes of its name. */
+  readonly jobs: ReadonlyMap<ByteString, number>;
   /** Whether the state has users or roles, or had some. */
   readonly hasAuth: boolean;
   readonly rows: number;
@@ -183,6 +192,7 @@ class SnapshotFileDecoder {
   #rows = 0;
   #keys = 0;
   #hasAuth = false;
+  readonly #jobs = new Map<ByteString, number>();
 
   constructor(
     name: string,
@@ -228,7 +238,15 @@ class SnapshotFileDecoder {
       throw this.#corrupted("its rows are corrupted");
     this.#take(this.#rest.length - HASH_BYTES);
     if (!this.#rest.equals(this.#hash.digest())) throw this.#corrupted("hash mismatch");
-    return { ...head, keys: this.#keys, hasAuth: this.#hasAuth, rows, crc, fileBytes };
+    return {
+      ...head,
+      keys: this.#keys,
+      jobs: this.#jobs,
+      hasAuth: this.#hasAuth,
+      rows,
+      crc,
+      fileBytes,
+    };
   }
 
   #headOf(bytes: Buffer): SnapshotFileHeader {
@@ -259,7 +277,12 @@ class SnapshotFileDecoder {
     try {
       const rows = this.#decoder.push(piece);
       this.#rows += rows.length;
-      return this.#conversion?.convert(rows) ?? rows;
+      const converted = this.#conversion?.convert(rows) ?? rows;
+      for (const row of converted) {
+        const found = jobsInRow(row, this.#layout);
+        if (found !== undefined && found.jobs > 0) this.#jobs.set(found.queue, found.jobs);
+      }
+      return converted;
     } catch (error) {
       if (!(error instanceof SnapshotCorruptError || error instanceof CorruptRowError)) throw error;
       throw this.#corrupted("its rows cannot be read", error);

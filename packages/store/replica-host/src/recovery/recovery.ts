@@ -43,6 +43,9 @@ const ROUND_MS: Millis = 100;
 /** A forced `default` gets at least this many voters, if enough nodes have survived. */
 const VOTERS_MIN = 3;
 
+const LOST_JOBS =
+  "the backup contains later changes of jobs: after the recovery, added jobs are missing and finished ones run again. To keep those changes, restore the backup instead: see holdfast backup --help";
+
 /** What a recovery would do. */
 export interface RecoveryPlan {
   /** Changes with the nodes and the actions. */
@@ -172,7 +175,13 @@ export class Recovery {
   }
 
   /** Returns a note if the continuous backup has writes that a forced keyspace would lose. */
-  async #compareWithBackup({ name, id, action, survivors }: FoundKeyspace): Promise<string[]> {
+  async #compareWithBackup({
+    name,
+    id,
+    action,
+    survivors,
+    source,
+  }: FoundKeyspace): Promise<string[]> {
     const { backups, clock } = this.#host;
     const cluster = id ?? this.#deps.system.identity().clusterId;
     if (backups === undefined || cluster === undefined || !["force", "wait"].includes(action))
@@ -180,17 +189,21 @@ export class Recovery {
     const unknown = (why: string): string[] => [
       `the backup may contain later writes, but this node cannot read it (${why}): see holdfast backup status`,
     ];
-    const comparing = backups.newest(id === undefined ? undefined : name, cluster).then(
-      (newest) => {
-        const after = revisionOf(survivors);
-        if (newest === undefined || newest.revision <= after) return [];
-        const command = restoreCommand({ ...newest, keyspace: name, after });
-        return [
-          `the backup contains later writes, up to revision ${newest.revision}. After the recovery, run this to list them, and omit --dry-run to restore those whose keys have not changed since: ${command}`,
-        ];
-      },
-      (failure: unknown) => unknown(messageOf(failure)),
-    );
+    const comparing = backups
+      .newest(id === undefined ? undefined : name, cluster, source?.lastIndex ?? 0)
+      .then(
+        (newest) => {
+          const after = revisionOf(survivors);
+          const jobs = newest?.hasLaterJobs ? [LOST_JOBS] : [];
+          if (newest === undefined || newest.revision <= after) return jobs;
+          const command = restoreCommand({ ...newest, keyspace: name, after });
+          return [
+            `the backup contains later writes, up to revision ${newest.revision}. After the recovery, run this to list them, and omit --dry-run to restore those whose keys have not changed since: ${command}`,
+            ...jobs,
+          ];
+        },
+        (failure: unknown) => unknown(messageOf(failure)),
+      );
     return new Promise((resolve) => {
       const cancel = clock.timer(BACKUP_MS_MAX, () =>
         resolve(unknown("the target is not responding")),

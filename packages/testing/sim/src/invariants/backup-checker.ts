@@ -280,7 +280,7 @@ export class BackupChecker {
       );
       return "hash" in hash ? hash : undefined;
     };
-    await runDrill(this.host, { history, revision, hashAt });
+    await runDrill(this.host, { history, revision, index: 0, hashAt });
     this.#marks.hit("drill passed");
   }
 }
