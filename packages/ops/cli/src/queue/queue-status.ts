@@ -1,4 +1,4 @@
-import { roundedUpTime } from "@holdfast/base";
+import { countOf, roundedUpTime } from "@holdfast/base";
 import type { QueueStatus } from "@holdfast/client";
 import type { GlobalOptions } from "../global-options.ts";
 import { printable } from "../output/printable.ts";
@@ -43,7 +43,7 @@ export function queueShow(
       "oldest ready": oldestText(status),
       workers: workers === 0 ? "0" : `${workers}, for ${slots} at once`,
       concurrency: concurrency ?? "no limit",
-      totals: `${totals.added} added, ${totals.finished} finished, ${totals.failed} failed attempts`,
+      totals: `${totals.added} added, ${totals.finished} finished, ${countOf(totals.failed, "failed attempt")}`,
     });
     const text = facts.map(([label, fact]) => `${`${label}:`.padEnd(14)}${fact}\n`).join("");
     return showResult(terminal, options, status, text);
