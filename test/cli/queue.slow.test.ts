@@ -1,4 +1,4 @@
-import { writeFile } from "node:fs/promises";
+import { appendFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AuthEndpoint, type Namespace, UnrecoverableError } from "@holdfast/client";
 import type { Finding } from "@holdfast/health";
@@ -183,4 +183,12 @@ test("with authentication, the metrics have the sums but no names, and doctor ne
   expect(await samples(/queue="",state="dead"/)).toMatchObject([{ 1: 1 }]);
   expect((await samples(/oldest_age/))[0]?.[1]).toBeGreaterThan(0);
   expect(await queueFindings("--user=ann:secret")).toMatchObject([{ code: "queues-unchecked" }]);
+});
+
+test("a setting shows the names in spite of authentication", async () => {
+  await appendFile(cluster().configPath, "\nhttp: { queueNamesInMetrics: true }\n");
+
+  for (const node of cluster().nodes) node.signal("SIGHUP");
+
+  await expect.poll(() => samples(/queue="small",state="dead"/), POLL).toMatchObject([{ 1: 1 }]);
 });

@@ -17,6 +17,8 @@ import type { ClientEdgeDeps } from "../client-services.ts";
 const NAMED_QUEUES_MAX = 200;
 /** A scrape waits this long for the disk, and then reports the ages that the survey has seen. */
 const AGES_MS_MAX: Millis = 250;
+/** A survey visits all queues. Frequent scrapes share it, for 5 s if there are 50,000 queues. */
+const REUSE_MS_PER_QUEUE = 0.1;
 const STATES = ["ready", "delayed", "running", "dead"] as const;
 
 /**
@@ -27,6 +29,7 @@ export class QueueMetrics {
   readonly #node: Node;
   readonly #settings: ClientEdgeDeps["settings"];
   readonly #survey = new QueueSurvey();
+  readonly #last = new WeakMap<OpenReplica, { found: QueueSurveyResult; untilMs: Millis }>();
   /** The replicas with a read of ages in progress. A disk that hangs gets no further ones. */
   readonly #reading = new WeakSet<OpenReplica>();
 
@@ -42,14 +45,22 @@ export class QueueMetrics {
     const series = new QueueSeries();
     await Promise.all(
       led.map(async (open) => {
-        const { queues } = open.replica;
-        if (queues === undefined) return;
-        const found = this.#survey.take(queues, chosenMax, performance.now());
+        const found = this.#surveyOf(open, chosenMax);
+        if (found === undefined) return;
         await this.#readAges(open, found);
         series.add(open.name, found, this.#showsNames(open));
       }),
     );
     return series.registry.metrics();
+  }
+
+  #surveyOf(open: OpenReplica, chosenMax: number): QueueSurveyResult | undefined {
+    const [{ queues }, last, nowMs] = [open.replica, this.#last.get(open), performance.now()];
+    if (queues === undefined) return undefined;
+    if (last !== undefined && nowMs < last.untilMs) return last.found;
+    const found = this.#survey.take(queues, chosenMax, nowMs);
+    this.#last.set(open, { found, untilMs: nowMs + queues.count * REUSE_MS_PER_QUEUE });
+    return found;
   }
 
   /** A scraper needs no user or certificate, and a queue's name is as secret as a key. */
@@ -104,7 +115,9 @@ class QueueSeries {
     registers: [this.registry],
   });
 
-  add(keyspace: string, { chosen, others, totals }: QueueSurveyResult, showsNames: boolean): void {
+  add(keyspace: string, found: QueueSurveyResult, showsNames: boolean): void {
+    const { chosen, totals } = found;
+    const others = { ...found.others };
     for (const figures of chosen) {
       if (!showsNames) {
         addFigures(others, figures);
