@@ -30,10 +30,11 @@ async function samples(pattern: RegExp): Promise<readonly (readonly [string, num
   return all.flatMap((metrics) => [...metrics]).filter(([series]) => pattern.test(series));
 }
 
-async function queueFindings(...args: readonly string[]): Promise<readonly Finding[]> {
-  const { findings } = JSON.parse((await run(["doctor", "--json", ...args])).stdout);
-  return findings.filter(({ code }: Finding) => code.startsWith("queue"));
+async function doctor(...args: readonly string[]): Promise<readonly Finding[]> {
+  return JSON.parse((await run(["doctor", "--json", ...args])).stdout).findings;
 }
+
+const ofQueues = (all: readonly Finding[]) => all.filter(({ code }) => code.startsWith("queue"));
 
 test("adds a job once, and shows, limits, pauses, resumes and clears its queue", async () => {
   const add = () => queue("add", "sms", '{"text":"hi"}', "--id=a", "--group=ann");
@@ -109,15 +110,15 @@ test("lists dead jobs as plain text, and retries or deletes them by id", async (
   const name = "mail\u001b[2J";
   for (const [at, id] of ["a", "b", "c\n"].entries()) {
     await store.queue(name).add("\u009b", { id });
-    await kill(store, name, at + 1, "refused\u0007\nsecond line");
+    await kill(store, name, at + 1, "rejected\u0007\nsecond line");
   }
 
   const { stdout } = await queue("dead", name);
   expect(stdout.replace(/\S+Z/g, "TIME".padEnd(20))).toMatchInlineSnapshot(`
-    "ID   GROUP  DIED                  ATTEMPTS  ERROR                             PAYLOAD
-    c\\n  -      TIME                  1         UnrecoverableError: refused\\u{7}  "\\u{9b}"
-    b    -      TIME                  1         UnrecoverableError: refused\\u{7}  "\\u{9b}"
-    a    -      TIME                  1         UnrecoverableError: refused\\u{7}  "\\u{9b}"
+    "ID   GROUP  DIED                  ATTEMPTS  ERROR                              PAYLOAD
+    c\\n  -      TIME                  1         UnrecoverableError: rejected\\u{7}  "\\u{9b}"
+    b    -      TIME                  1         UnrecoverableError: rejected\\u{7}  "\\u{9b}"
+    a    -      TIME                  1         UnrecoverableError: rejected\\u{7}  "\\u{9b}"
     "
   `);
   expect((await queue("list", "mail")).stdout).toContain(" mail\\u{1b}[2J\n");
@@ -150,12 +151,14 @@ test("one node reports a queue, and doctor and du name its jobs", async () => {
     ['holdfast_queue_events_total{keyspace="shop",queue="bills",event="added"}', 2],
     ['holdfast_queue_events_total{keyspace="shop",queue="bills",event="failed"}', 1],
   ]);
-  const [all, ofShop] = await Promise.all([queueFindings(), queueFindings("--keyspace=shop")]);
-  expect(ofShop.map(({ problem }) => problem)).toEqual([
+  await store.keyspaces.update("shop", { quotaBytes: 1 });
+  const [all, ofShop] = await Promise.all([doctor(), doctor("--keyspace=shop")]);
+  expect(all.find(({ code }) => code === "keyspace-quota")?.cause).toContain("queues hold 2 jobs");
+  expect(ofQueues(ofShop).map(({ problem }) => problem)).toEqual([
     "queue bills in keyspace shop has 1 ready job and no worker",
     "queue bills in keyspace shop has 1 dead job",
   ]);
-  expect(all.map((finding) => finding.queue?.name)).toEqual(["other", "bills", "bills"]);
+  expect(ofQueues(all).map((finding) => finding.queue?.name)).toEqual(["other", "bills", "bills"]);
   expect((await run(["kv", "du"])).stderr).toMatch(/^queues hold 1 job, /);
   await store.keyspaces.drop("shop");
 });
@@ -182,7 +185,7 @@ test("with authentication, the metrics have the sums but no names, and doctor ne
   await expect.poll(() => samples(/queue="[^"]/), POLL).toEqual([]);
   expect(await samples(/queue="",state="dead"/)).toMatchObject([{ 1: 1 }]);
   expect((await samples(/oldest_age/))[0]?.[1]).toBeGreaterThan(0);
-  expect(await queueFindings("--user=ann:secret")).toMatchObject([{ code: "queues-unchecked" }]);
+  expect(ofQueues(await doctor("--user=ann:secret"))).toMatchObject([{ code: "queues-unchecked" }]);
 });
 
 test("a setting shows the names in spite of authentication", async () => {
