@@ -7,7 +7,8 @@ import { withGrayFailure } from "./plan/gray-plan.ts";
 import { withKeyspaces } from "./plan/keyspace-plan.ts";
 import { withLimits } from "./plan/limits-plan.ts";
 import { withOperator } from "./plan/operator-plan.ts";
-import { drawPlan, focused, type Plan } from "./plan/plan.ts";
+import { drawPlan, type Plan } from "./plan/plan.ts";
+import { withQueues } from "./plan/queue-plan.ts";
 import { withValueFiles } from "./plan/values-plan.ts";
 import type { Settle } from "./settling.ts";
 import { type RecordedFault, SimulatedCluster } from "./simulated-cluster.ts";
@@ -95,8 +96,7 @@ export function planOf(
   const plan = kind.hasValueFiles ? withValueFiles(drawn, streams.stream("values")) : drawn;
   if (kind.hasBystander) return withBystander(plan, dice);
   if (kind.hasGrayFailure) return withGrayFailure(plan, dice);
-  const finish = (whole: Plan): Plan =>
-    kind.hasQueues ? focused(whole, { workload: { queueWorkers: dice.between(1, 3) } }) : whole;
+  const finish = (whole: Plan): Plan => (kind.hasQueues ? withQueues(whole, dice) : whole);
   if (kind.hasLimits) return finish(withLimits(plan, dice));
   if (kind.hasOperator) return finish(withOperator(plan, dice));
   return finish(kind.hasKeyspaces ? withKeyspaces(plan, dice) : plan);

@@ -58,6 +58,13 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     seenBy: ["I80"],
   },
   {
+    name: "job-stays-with-the-worker-that-has-released-it",
+    file: "store/state-machine/src/operations/queue.ts",
+    code: "({ token }) => token > after",
+    instead: "() => false",
+    seenBy: ["I77", "I79"],
+  },
+  {
     name: "job-dies-beside-a-poison-job",
     file: `${QUEUES}/claims.ts`,
     code: "const isSuspect = losses >= SUSPECT_LOSSES || attempts + 1 >= terms.attemptsMax;",

@@ -54,8 +54,7 @@ export function drawJob(dice: Dice, number: number, queue: QueueName): JobPlan {
   };
 }
 
-/** A job of a rush. Workers prefetch these, and the few ordinary ones then stall the others. */
-export function drawRushJob(dice: Dice, number: number, queue: QueueName): JobPlan {
-  if (dice.chance(0.05)) return drawJob(dice, number, queue);
+/** Workers prefetch after a series of such jobs. */
+export function briskJob(number: number, queue: QueueName): JobPlan {
   return { number, queue, behavior: "brisk", id: `job-${number}`, delayMs: 0, padding: "" };
 }

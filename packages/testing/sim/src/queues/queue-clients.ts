@@ -5,14 +5,7 @@ import type { Dice } from "../dice.ts";
 import { JobChecker, type SeenJob } from "../invariants/job-checker.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import { ensure, Violation } from "../violation.ts";
-import {
-  drawJob,
-  drawRushJob,
-  JOB_KEYS,
-  type JobPlan,
-  QUEUES,
-  type QueueName,
-} from "./job-plan.ts";
+import { briskJob, drawJob, JOB_KEYS, type JobPlan, QUEUES, type QueueName } from "./job-plan.ts";
 import { SupervisedWorker } from "./supervised-worker.ts";
 
 const CALL_MS: Millis = 3_000;
@@ -104,15 +97,18 @@ export class QueueClients {
       await this.#insist(() => client.queue(queue).setConcurrency(limit));
       this.checker.limits.set(queue, limit);
     }
-    const rushRound = dice.below(SLOWER_AFTER_ROUNDS);
+    const rushRound = dice.below(SLOWER_AFTER_ROUNDS / 2);
     for (let round = 0; !this.#isStopped; round++) {
       const earlier = dice.pick(jobs.filter(({ plan }) => plan.queue === queue && plan.id));
       if (earlier !== undefined && dice.chance(0.1)) await this.#addAgain(client, earlier);
-      const [length, draw] =
-        round === rushRound ? [RUSH_JOBS, drawRushJob] : [dice.pick([1, 1, 1, 4]), drawJob];
-      await Promise.all(
-        Array.from({ length }, () => this.#addNew(client, draw(dice, jobs.length, queue))),
-      );
+      // The ordinary jobs after a rush are prefetched too, and stall each other.
+      const [brisk, ordinary] = round === rushRound ? [RUSH_JOBS, 8] : [0, dice.pick([1, 1, 1, 4])];
+      const add = (_: unknown, at: number): Promise<void> =>
+        this.#addNew(
+          client,
+          at < brisk ? briskJob(jobs.length, queue) : drawJob(dice, jobs.length, queue),
+        );
+      await Promise.all(Array.from({ length: brisk + ordinary }, add));
       const slowdown = Math.max(1, round / SLOWER_AFTER_ROUNDS);
       await this.#workload.timeline.pause(dice.exponential(ADD_MS * slowdown));
     }

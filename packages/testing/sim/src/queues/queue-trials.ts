@@ -12,6 +12,8 @@ const POLL_MS: Millis = 50;
 const WAIT_MS: Millis = 60_000;
 const DELAY_MS: Millis = 1_500;
 const LATE_MS: Millis = 100;
+/** A worker prefetches after about 15 short jobs. */
+const PREFETCH_JOBS = 45;
 const TTL_SECONDS = 5;
 /** The leader looks for expired leases at intervals, and allows for the drift of clocks. */
 const EXPIRY_LATE_MS: Millis = 1_000;
@@ -92,6 +94,20 @@ async function order(trial: Trial): Promise<void> {
   ensure(payloads === "0,2,3,4", "I75", () => `jobs have started in the order ${payloads}`);
 }
 
+/** A worker that has prefetched jobs gives them up, without an attempt, when one of them hangs. */
+async function prefetch(trial: Trial): Promise<void> {
+  const payloads = Array.from({ length: PREFETCH_JOBS }, (_, at) => at);
+  const hanging = PREFETCH_JOBS - 10;
+  await Promise.all(payloads.map((payload) => trial.queue.add(payload)));
+  trial.work(({ payload }) => payload === hanging && never());
+  await trial.start(hanging + 1, "I75");
+  trial.work(() => undefined);
+  await trial.start(PREFETCH_JOBS, "I77");
+  const firstRuns = trial.starts.flatMap(({ payload, attempt }) => (attempt === 1 ? payload : []));
+  const isOnce = new Set(firstRuns).size === PREFETCH_JOBS;
+  ensure(isOnce, "I76", () => `prefetched jobs have started as ${JSON.stringify(trial.starts)}`);
+}
+
 /** A delay and a backoff end on time. */
 async function delays(trial: Trial): Promise<void> {
   const fail = (): Promise<void> => Promise.reject(new Error("it fails"));
@@ -128,7 +144,7 @@ async function returns(trial: Trial): Promise<void> {
 }
 
 export async function runQueueTrials(cluster: SimulatedCluster): Promise<void> {
-  for (const run of [order, delays, returns]) await requireSuccess(cluster, run);
+  for (const run of [order, prefetch, delays, returns]) await requireSuccess(cluster, run);
 }
 
 async function requireSuccess(cluster: SimulatedCluster, run: typeof order): Promise<void> {
