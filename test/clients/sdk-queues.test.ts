@@ -207,7 +207,7 @@ describe("a dead job", () => {
     expect(await Array.fromAsync(queue.dead())).toMatchObject([
       { id, payload: { to: "ann" }, attempts: 3, error: expect.stringContaining("no carrier") },
     ]);
-    expect([await queue.retry("other"), await queue.retry(id)]).toEqual([0, 1]);
+    expect([await queue.retryDead("other"), await queue.retryDead(id)]).toEqual([0, 1]);
     await until({});
     expect(attempts).toEqual([1, 2, 3, 1]);
   });
@@ -256,10 +256,10 @@ describe("a dead job", () => {
 
     expect(new Set(await Array.fromAsync(queue.dead(), ({ payload }) => payload)).size).toBe(600);
     await queue.pause();
-    expect(await queue.retry({ all: true })).toBe(600);
+    expect(await queue.retryDead({ all: true })).toBe(600);
     await queue.resume();
     await until({ dead: 600 });
-    expect(await queue.delete({ all: true })).toBe(600);
+    expect(await queue.deleteDead({ all: true })).toBe(600);
     await until({});
   });
 });
@@ -388,7 +388,7 @@ test.for<[string, () => unknown]>([
   ["a negative delay", () => queue.add(1, { delayMs: -1 })],
   ["BullMQ's delay", () => queue.add(1, { delay: 1 } as never)],
   ["no concurrency", () => queue.work(() => undefined, { concurrency: 0 })],
-  ["a missing id", () => queue.delete(undefined as never)],
+  ["a missing id", () => queue.deleteDead(undefined as never)],
 ])("%s is rejected", async ([, call]) => {
   await expect(Promise.try(call)).rejects.toMatchObject({ code: "INVALID_ARGUMENT" });
 });

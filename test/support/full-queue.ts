@@ -7,8 +7,8 @@ import { untilCounts } from "./job-counts.ts";
 const JOBS_MAX = 20_000;
 
 /**
- * Adds jobs until the store is full. Checks that a new client can then finish all of them, and that
- * the store accepts jobs again.
+ * Adds jobs until the store is full. Checks that a new client can then finish all of them with a
+ * small write, and that the store accepts jobs again.
  *
  * @param large jobs of this size come first, and small ones follow until the alarm
  */
@@ -18,7 +18,7 @@ export async function fillAndFinishJobs(
 ): Promise<void> {
   await using producer: Holdfast = await cluster.connect({ callTimeoutMs: 30_000 });
   const queue = producer.queue("fill");
-  let [added, finished] = [0, 0];
+  let added = 0;
   const fill = async (): Promise<void> => {
     for (; added < JOBS_MAX; added++)
       await queue.add(randomBytes(added < large.count ? large.bytes : 1).toString("base64"));
@@ -26,10 +26,12 @@ export async function fillAndFinishJobs(
   await expect(fill()).rejects.toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
 
   await using consumer = await cluster.connect({ callTimeoutMs: 30_000 });
-  const worker = consumer.queue("fill").work(() => finished++, { concurrency: 16 });
+  const worker = consumer
+    .queue("fill")
+    .work((job) => job.finish((tx) => tx.add("finished", 1)), { concurrency: 16 });
   await untilCounts(queue, {});
   await worker.close();
 
-  expect(finished).toBe(added);
+  expect((await consumer.get("finished"))?.json()).toBe(added);
   await eventually(() => queue.add("again"), { within: 30_000, what: "the end of the alarm" });
 }

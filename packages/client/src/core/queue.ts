@@ -134,13 +134,13 @@ export class Queue<Input = unknown, Output = Input, Store = unknown> {
   }
 
   /** Makes dead jobs ready again, with all their attempts. Returns their number. */
-  async retry(jobs: DeadJobSelector, options: CallOptions = {}): Promise<number> {
+  async retryDead(jobs: DeadJobSelector, options: CallOptions = {}): Promise<number> {
     const id = idOf(jobs);
     return this.#changeAll((cursor) => ({ action: "retry", id, cursor }), options);
   }
 
   /** Deletes dead jobs, which frees their ids. Returns their number. */
-  async delete(jobs: DeadJobSelector, options: CallOptions = {}): Promise<number> {
+  async deleteDead(jobs: DeadJobSelector, options: CallOptions = {}): Promise<number> {
     const id = idOf(jobs);
     return this.#changeAll((cursor) => ({ action: "delete", id, cursor }), options);
   }

@@ -94,7 +94,7 @@ const CLOSE_MS: Millis = 30_000;
  */
 export class Worker implements AsyncDisposable {
   readonly #deps: WorkerDeps<unknown>;
-  readonly #parts: RegistrationDeps;
+  readonly #shared: RegistrationDeps;
   readonly #ttlSeconds: number;
   readonly #onError: WorkerOptions["onError"];
   readonly #jobs: RunningJobs<unknown>;
@@ -133,7 +133,7 @@ export class Worker implements AsyncDisposable {
       ...deps,
       report: (error, run) => this.#report(error, run),
     };
-    this.#parts = { context, terms, prefetch, jobs: this.#jobs };
+    this.#shared = { context, terms, prefetch, jobs: this.#jobs };
     workers.open.add(this);
     connection.functions.outside(() => void this.#work());
   }
@@ -195,7 +195,7 @@ export class Worker implements AsyncDisposable {
     // A full store still grants the leases of claims.
     const lease = await leases.grant({ id: leases.newClaimId(), ttlSeconds, signal }, "revoke");
     if (signal.aborted) return lease.lose("the worker was closed");
-    this.#registration = new Registration(lease, this.#parts);
+    this.#registration = new Registration(lease, this.#shared);
     try {
       await this.#registration.serve();
     } catch (error) {
@@ -218,7 +218,9 @@ export class Worker implements AsyncDisposable {
     const warn = (kind: string, what: string, why: unknown): void => {
       if (this.#warned.has(kind)) return;
       this.#warned.add(kind);
-      connection.deps.warn?.(`queue ${JSON.stringify(format.name)}: ${what}: ${messageOf(why)}`);
+      connection.deps.warn?.(
+        `queue ${JSON.stringify(format.name)}: ${what}: ${JSON.stringify(messageOf(why))}`,
+      );
     };
     try {
       if (this.#onError !== undefined)

@@ -129,10 +129,10 @@ function changeDead(
     const takesAll = all && dead > 0;
     const effect = `this will delete ${countOf(dead, "dead job")} of ${place}`;
     if (takesAll && mustConfirm) await confirmByName(terminal, name, effect);
-    let count = takesAll ? await queue[action]({ all: true }) : 0;
+    let count = takesAll ? await queue[`${action}Dead`]({ all: true }) : 0;
     const notFound: string[] = [];
     for (const id of new Set(ids)) {
-      const changed = await queue[action](id);
+      const changed = await queue[`${action}Dead`](id);
       if (changed === 0) notFound.push(id);
       count += changed;
     }

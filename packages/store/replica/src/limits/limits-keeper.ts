@@ -88,8 +88,8 @@ export class LimitsKeeper {
   }
 
   get #used(): number {
-    const { leases, sessionCount } = this.#deps.state.machine;
-    return Math.max(leases.count, sessionCount);
+    const { leases, sessionCount, queues } = this.#deps.state.machine;
+    return Math.max(leases.count, sessionCount, queues.items);
   }
 
   async #propose(limits: KeyspaceLimits): Promise<void> {

@@ -26,7 +26,7 @@ import { type Revisions, txnRevisionRejection } from "../read/state-point.ts";
 import { keyRange } from "../rows/row-layout.ts";
 import { DELETE_RANGE, deleteRange, spares } from "./delete-range.ts";
 import { addJob, JOB_ADD, jobAddFailure } from "./job-add.ts";
-import { actOnClaim, claimFailure, JOB_CLAIM } from "./job-claim.ts";
+import { actOnClaim, claimFailure, isSmallFinish, JOB_CLAIM } from "./job-claim.ts";
 import { additionFailure, copyFailure, PUT, putFailure, readValue, writePut } from "./put.ts";
 import { changeQueue, QUEUE, queueFailure } from "./queue.ts";
 
@@ -43,8 +43,10 @@ export const TXN: OperationRules<"txn"> = {
     for (const inner of failure) needsOf(inner).access(inner, access);
   },
   needsNoUser: () => false,
-  rejectedBy: ({ success, failure }) =>
-    success.some(needsSpace) || failure.some(needsSpace) ? ["corrupt", "nospace"] : ["corrupt"],
+  rejectedBy: (txn) =>
+    (txn.success.some(needsSpace) || txn.failure.some(needsSpace)) && !isSmallFinish(txn)
+      ? ["corrupt", "nospace"]
+      : ["corrupt"],
   apply: (txn, { writer }) => applyTxn(txn, writer),
 };
 
