@@ -25,6 +25,7 @@ const FULL: Plan = {
   nodes: 5,
   standbys: 2,
   spares: 1,
+  workload: { ...drawn(1).workload, queueWorkers: 2 },
   faults: {
     ...drawn(1).faults,
     ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, 5_000])),

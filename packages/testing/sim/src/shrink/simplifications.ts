@@ -69,7 +69,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   { name: "no users", apply: workload({ users: 0 }) },
   {
     name: "no queues",
-    apply: (plan) => (plan.workload.queueWorkers ? workload({ queueWorkers: 0 })(plan) : plan),
+    apply: (plan) => (plan.workload.queueWorkers ? workload({ queueWorkers: 0 })(plan) : undefined),
   },
   { name: "no watches", apply: workload({ watchClients: 0 }) },
   { name: "one watch", apply: onlyOne("watchClients") },
