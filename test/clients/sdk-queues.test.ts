@@ -192,6 +192,23 @@ test("a worker prefetches short jobs, and gives them back in order when one is s
   expect(seen).toEqual(["slow", 1, 2, 3].map((payload) => [payload, 1]));
 });
 
+test("the event loop runs between handlers that compute for long", async () => {
+  const events: string[] = [];
+  await addAll(1, 2, 3);
+
+  await using _worker = queue.work(
+    () => {
+      events.push("job");
+      setImmediate(() => events.push("loop"));
+      for (const endsAt = performance.now() + 20; performance.now() < endsAt;);
+    },
+    { concurrency: 3 },
+  );
+
+  await until({});
+  expect(events.join()).not.toContain("job,job,job");
+});
+
 describe("a dead job", () => {
   test("keeps its payload and error after its last attempt, until it is retried", async () => {
     const attempts: number[] = [];
@@ -304,6 +321,65 @@ describe("finish", () => {
     await until({ dead: 1 });
   });
 
+  test("fails the attempt if it was rejected before the handler returns, unless it is repeated", async () => {
+    await addAll("gives up", "repeats");
+
+    await using _worker = queue.work(
+      async (job) => {
+        await job.finish((tx) => tx.add("stock", -1, { min: 0 })).catch(() => undefined);
+        if (job.payload === "repeats") await job.finish();
+      },
+      { ...QUIET, attemptsMax: 1 },
+    );
+
+    await until({ dead: 1 });
+    expect(await Array.fromAsync(queue.dead())).toMatchObject([{ payload: "gives up" }]);
+  });
+
+  test.for<[string, (job: Job, write: Promise<unknown>) => unknown]>([
+    ["beside it", (job, write) => Promise.all([job.finish(), write])],
+    ["that the handler does not await", () => undefined],
+  ])("does not reject a write %s", async ([, handle]) => {
+    const writes: Promise<unknown>[] = [];
+    await addAll(...Array(20).keys());
+
+    await using _worker = queue.work((job) => {
+      const key = `done/${job.payload}`;
+      const write = Promise.all([
+        store.transaction(async (tx) => tx.put(key, (await tx.get(key))?.text() ?? "")),
+        store.queue("next").add(key),
+      ]);
+      writes.push(write);
+      return handle(job, write);
+    });
+
+    await until({});
+    await Promise.all(writes);
+    expect((await store.range({ prefix: "done/" })).count).toBe(20);
+    expect(await store.queue("next").counts()).toEqual({ ...EMPTY, ready: 20 });
+  });
+
+  test("leaves no job waiting for a handler that goes on afterwards", async () => {
+    const tail = Promise.withResolvers<void>();
+    const seen: unknown[] = [];
+    await addAll(1, 2);
+
+    await using _worker = queue.work(async (job) => {
+      seen.push([job.payload, job.attempt]);
+      await job.finish();
+      await tail.promise;
+    });
+
+    await eventually(async () => seen.length === 1 && (await queue.status()).slots === 0);
+    expect(await queue.counts()).toEqual({ ...EMPTY, ready: 1 });
+    tail.resolve();
+    await until({});
+    expect(seen).toEqual([
+      [1, 1],
+      [2, 1],
+    ]);
+  });
+
   test.for<[string, (job: Job) => Promise<unknown>]>([
     ["finish", (job) => job.finish((tx) => tx.put("stale", ""))],
     ["a put", () => store.put("stale", "")],
@@ -353,6 +429,19 @@ describe("close", () => {
     await using second = manualWorker();
     expect(job.signal.reason).toMatchObject({ code: "CLOSED" });
     expect((await second.run(0)).job).toMatchObject({ payload: 1, attempt: 1 });
+  });
+
+  test("ends with the shortest timeout of all its calls", async () => {
+    await queue.add(1);
+    const manual = manualWorker();
+    await manual.run(0);
+
+    await Promise.all([
+      manual.worker.close({ timeoutMs: 3_600_000 }),
+      manual.worker.close({ timeoutMs: 0 }),
+    ]);
+
+    await until({ ready: 1 });
   });
 
   test("does not wait for the handler that calls it", async () => {

@@ -32,7 +32,6 @@ export type {
 } from "./core/connection/session-transport.ts";
 export { Holdfast } from "./core/holdfast.ts";
 export type { Job } from "./core/job.ts";
-export { isLocalClaimId } from "./core/keys/claim-key.ts";
 export type { Lock } from "./core/locks/lock.ts";
 export type { Namespace } from "./core/namespace.ts";
 export type { DeadJob } from "./core/queues/queue-status.ts";

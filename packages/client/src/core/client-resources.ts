@@ -20,7 +20,7 @@ export class ClientResources {
   readonly watches: ClientWatches;
   readonly leases: ClientLeases;
   readonly holders: Holders = new Holders();
-  readonly workers: ClientWorkers = new ClientWorkers();
+  readonly workers: ClientWorkers;
   readonly queueWatches: Map<string, QueueWatch> = new Map();
   readonly #session: SessionClient;
   readonly #nodes: StatusSource;
@@ -31,6 +31,7 @@ export class ClientResources {
     this.connection = new Connection(session, nodes, options);
     this.watches = new ClientWatches(this.connection, session, options.watching);
     this.leases = new ClientLeases(this.connection);
+    this.workers = new ClientWorkers(this.connection);
     session.onClusterChanged = (error) => {
       this.connection.lastClusterChange = error;
       this.connection.reads.reset();

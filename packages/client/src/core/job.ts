@@ -71,7 +71,7 @@ export class Job<Payload = unknown, Store = unknown> {
    * ```
    *
    * @throws RequestError `LEASE_LOST` if the claim is lost, and the errors of a transaction. The
-   * job has not ended then, unless the outcome is `unknown`.
+   * attempt then fails, unless the handler calls `finish` again.
    */
   readonly finish = <Result = undefined>(
     run?: (tx: Transaction) => Result | Promise<Result>,

@@ -7,11 +7,31 @@ const CLAIM_MARK = 0x486n;
 const MARK_SHIFT = 52n;
 
 /**
+ * The 27 high bits of the ids from {@link localClaimId}. They begin with the mark of all claims.
+ */
+const LOCAL_MARK = 0x486_f6c6n;
+const RANDOM_BITS = 36n;
+
+/**
  * Returns a new id for the lease of a claim. The bit after the mark is 0, unlike in a local claim.
  */
 export function claimId(random: Random): bigint {
   const high = BigInt(random.uint32() & 0x7_ffff);
   return (CLAIM_MARK << MARK_SHIFT) | (high << 32n) | BigInt(random.uint32());
+}
+
+/**
+ * Returns a lease id for a claim of the application that runs the store's only member. The next
+ * owner of the directory knows that such claims have no holder (decision 65).
+ */
+export function localClaimId(random: Random): bigint {
+  return (
+    (LOCAL_MARK << RANDOM_BITS) | (BigInt(random.uint32() & 0xf) << 32n) | BigInt(random.uint32())
+  );
+}
+
+export function isLocalClaimId(id: bigint): boolean {
+  return id >> RANDOM_BITS === LOCAL_MARK;
 }
 
 /** Whether a lease may use the reserve for claims (decision 81). */

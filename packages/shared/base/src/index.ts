@@ -14,7 +14,14 @@ export {
   toByteString,
   toText,
 } from "./bytes.ts";
-export { claimId, isClaimId, isClaimKey, isSdkClaim } from "./claim-ids.ts";
+export {
+  claimId,
+  isClaimId,
+  isClaimKey,
+  isLocalClaimId,
+  isSdkClaim,
+  localClaimId,
+} from "./claim-ids.ts";
 export { type Cancel, type Clock, continuousOf, type EventLoop } from "./clock.ts";
 export { ContinuousClock } from "./continuous-clock.ts";
 export { crc32c } from "./crc32c.ts";

@@ -1,8 +1,8 @@
 import { performance } from "node:perf_hooks";
 import type { MessagePort } from "node:worker_threads";
-import { codeOf, type Logger, messageOf, silentLogger } from "@holdfast/base";
+import { codeOf, isLocalClaimId, type Logger, messageOf, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
-import { isLocalClaimId, within } from "@holdfast/client/core";
+import { within } from "@holdfast/client/core";
 import type { Node } from "@holdfast/replica-host";
 import type { RunningNode } from "@holdfast/server";
 import { runStandaloneNode, type StandaloneNode } from "@holdfast/server/standalone";

@@ -46,19 +46,28 @@ export interface Fence {
   readonly lost: AbortSignal;
   /** The reason of {@link lost}, if it has fired. */
   readonly loss: RequestError | undefined;
-  /** A write takes effect only if these match, and if the checks succeed. */
+  /** A write takes effect only if these match. */
   readonly compares: readonly Compare[];
-  readonly checks: readonly JobClaimOperation[];
   /** This fence, if it belongs to a lock or a leadership. */
   readonly lock: LockFence | undefined;
+  /** Set while a write must also check the claim of a job. */
+  readonly job: JobCheck | undefined;
   /** Fires {@link lost} if the lease's timer is overdue. */
   checkTime(): void;
+  noteWrite(operation: Operation, sent: Promise<OperationResult>): void;
+}
+
+export interface JobCheck {
+  operation(action: "check"): JobClaimOperation;
+  /**
+   * Waits for the job's end if that is in flight. A check also fails after the end has committed.
+   */
+  hasFinished(): Promise<boolean>;
   lose(reason: RequestError): void;
-  noteWrite(operation: Operation, sent: Promise<unknown>): void;
 }
 
 export class LockFence implements Fence {
-  readonly checks: readonly never[] = [];
+  readonly job: undefined = undefined;
   readonly lock: LockFence = this;
   /** Fires when the claim is lost, or that of the `store` through which it was acquired. */
   readonly lost: AbortSignal;
@@ -93,10 +102,6 @@ export class LockFence implements Fence {
 
   checkTime(): void {
     this.claim.lease.checkTime();
-  }
-
-  lose(reason: RequestError): void {
-    this.claim.lease.lose(reason.message);
   }
 
   /**
@@ -168,12 +173,14 @@ export async function writeFenced(
   const sendGuarded = async (writes: readonly TxnBranchOperation[]): Promise<OperationResult> => {
     const loss = lossOf(fences);
     if (loss !== undefined) throw fencedError(loss);
-    const jobs = fences.filter(({ checks }) => checks.length > 0);
-    const success = [...writes, ...jobs.flatMap(({ checks }) => checks)];
+    const jobs = fences.flatMap(({ job }) => job ?? []);
+    const success = [...writes, ...jobs.map((job) => job.operation("check"))];
     const sent = send({ kind: "txn", compares, success, failure: [] });
     for (const fence of fences) fence.noteWrite(operation, sent);
     const result = await sent;
     if (result.kind !== "failed" || result.failure.reason !== "claim-lost") return result;
+    const finished = await Promise.all(jobs.map((job) => job.hasFinished()));
+    if (finished.includes(true)) return sendGuarded(writes);
     const error = failureError(result.failure);
     // The result does not say which of several claims is lost.
     if (jobs.length === 1) jobs[0]?.lose(error);

@@ -1,13 +1,13 @@
-import type { JobClaimOperation } from "@holdfast/protocol/commands";
+import type { JobClaimOperation, Operation, OperationResult } from "@holdfast/protocol/commands";
 import { emptyBytes } from "@holdfast/protocol/runtime";
 import type { RequestError } from "../base/request-error.ts";
-import type { Fence } from "./fence.ts";
+import type { Fence, JobCheck } from "./fence.ts";
 
 const NONE: readonly never[] = [];
 const NO_ERROR: Uint8Array = emptyBytes();
 
 /** Makes the cluster reject the writes of a job's handler once its claim is lost (decision 91). */
-export class JobFence implements Fence {
+export class JobFence implements Fence, JobCheck {
   readonly compares: readonly never[] = NONE;
   readonly lock: undefined = undefined;
   loss: RequestError | undefined;
@@ -16,6 +16,8 @@ export class JobFence implements Fence {
   readonly #queue: Uint8Array;
   readonly #token: number;
   readonly #lease: { checkTime(): void };
+  /** The latest write that ends the job. */
+  #ending: Promise<unknown> | undefined;
   #openWrites: Set<Promise<unknown>> | undefined;
   /** Created on demand, because it costs more than the rest of a job. */
   #lost: AbortController | undefined;
@@ -35,8 +37,23 @@ export class JobFence implements Fence {
     return this.#lost.signal;
   }
 
-  get checks(): readonly JobClaimOperation[] {
-    return this.isFinished ? NONE : [this.operation("check")];
+  get job(): JobCheck | undefined {
+    return this.isFinished ? undefined : this;
+  }
+
+  /** Call this when the job's end is sent, with whether it commits. */
+  noteEnd(outcome: Promise<boolean>): void {
+    this.#ending = outcome.then(
+      (commits) => {
+        this.isFinished ||= commits;
+      },
+      () => undefined,
+    );
+  }
+
+  async hasFinished(): Promise<boolean> {
+    await this.#ending;
+    return this.isFinished;
   }
 
   /** Resolves when the writes that the handler has not awaited are settled, if there are any. */
@@ -58,10 +75,24 @@ export class JobFence implements Fence {
     this.#lease.checkTime();
   }
 
-  noteWrite(_: unknown, sent: Promise<unknown>): void {
+  noteWrite(operation: Operation, sent: Promise<OperationResult>): void {
+    const ends =
+      operation.kind === "txn" &&
+      operation.success.some(
+        (one) => one.kind === "job-claim" && one.action === "finish" && one.token === this.#token,
+      );
+    if (ends) this.noteEnd(sent.then(isCommitted));
     this.#openWrites ??= new Set();
     const open = this.#openWrites.add(sent);
     const end = (): void => void open.delete(sent);
     sent.then(end, end);
   }
+}
+
+/** Whether a transaction and the one that fences it have both succeeded. */
+function isCommitted(result: OperationResult): boolean {
+  // The result of a conflict is so small that a session always stores it.
+  if (result.kind !== "txn") return result.kind === "answer-gone";
+  const [inner] = result.responses;
+  return result.succeeded && inner?.kind === "txn" && inner.succeeded;
 }

@@ -1,11 +1,15 @@
-import { claimId, type Operation, type OperationResult } from "@holdfast/protocol/commands";
+import {
+  claimId,
+  localClaimId,
+  type Operation,
+  type OperationResult,
+} from "@holdfast/protocol/commands";
 import { continuousOf } from "@holdfast/protocol/runtime";
 import { closedError, type RequestError } from "../base/request-error.ts";
 import { same } from "../calls/call.ts";
 import { resultError } from "../calls/operation-response.ts";
 import { toTtlSeconds } from "../calls/operations.ts";
 import type { Connection } from "../connection/connection.ts";
-import { localClaimId } from "../keys/claim-key.ts";
 import {
   LEASE_TTL_SECONDS,
   Lease,

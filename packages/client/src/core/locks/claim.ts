@@ -1,3 +1,4 @@
+import { isLocalClaimId } from "@holdfast/protocol/commands";
 import {
   type ByteString,
   type Cancel,
@@ -26,7 +27,6 @@ import { within } from "../calls/waiting.ts";
 import { Backoff, type BackoffDeps } from "../connection/backoff.ts";
 import { CLAIM_LOST, CLAIM_RECOVERED, type FencedClaim, guardOf } from "../functions/fence.ts";
 import { KnownRevision, type RevisionBefore } from "../functions/known-revision.ts";
-import { isLocalClaimId } from "../keys/claim-key.ts";
 import { LEASE_TTL_SECONDS, type Lease, type LeaseOptions } from "../leases/lease.ts";
 import type { ChangeSink, Watch, WatchOptions } from "../watches/watch.ts";
 import { ClaimQueue } from "./claim-queue.ts";

@@ -1,4 +1,6 @@
 import type { Millis } from "@holdfast/protocol/runtime";
+import type { Connection } from "../connection/connection.ts";
+import { HandlerSlices } from "./handler-slices.ts";
 
 interface OpenWorker {
   close(options: { readonly timeoutMs: Millis }): Promise<void>;
@@ -7,7 +9,12 @@ interface OpenWorker {
 /** The workers of a client, from their start until they have closed. */
 export class ClientWorkers {
   readonly open: Set<OpenWorker> = new Set();
+  readonly slices: HandlerSlices;
   #lastSuspect: Promise<void> = Promise.resolve();
+
+  constructor({ deps, eventLoop }: Connection) {
+    this.slices = new HandlerSlices(deps.clock, eventLoop);
+  }
 
   /** Runs the suspects of all workers one after the other. `run` must not reject. */
   readonly exclusively = (run: () => Promise<void>): Promise<void> => {

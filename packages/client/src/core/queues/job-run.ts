@@ -20,6 +20,7 @@ import type { Connection } from "../connection/connection.ts";
 import { JobFence } from "../functions/job-fence.ts";
 import { RunningFunction } from "../functions/running-function.ts";
 import type { Lease } from "../leases/lease.ts";
+import type { HandlerSlices } from "./handler-slices.ts";
 import type { JobFormat } from "./job-format.ts";
 import { UnrecoverableError } from "./unrecoverable-error.ts";
 
@@ -27,6 +28,7 @@ import { UnrecoverableError } from "./unrecoverable-error.ts";
 export interface RunContext<Payload> {
   readonly connection: Connection;
   readonly format: Pick<JobFormat<unknown, Payload>, "name" | "wholeName" | "decode">;
+  readonly slices: HandlerSlices;
   /** Calls the application's handler. */
   handle(run: JobRun<Payload>, payload: Payload): unknown;
   /** Reports a failed attempt, or an outcome that the cluster has not accepted. */
@@ -47,8 +49,10 @@ export class JobRun<Payload> {
   readonly #context: RunContext<Payload>;
   readonly #lease: Lease;
   readonly #running: RunningFunction;
-  /** The handler's call of `finish`, unless it has failed. */
+  /** The handler's latest call of `finish`. If it has failed, so does the attempt. */
   #finishing: Promise<unknown> | undefined;
+  #mayFinish = true;
+  #isReported = false;
 
   constructor(claimed: ClaimedJob, lease: Lease, context: RunContext<Payload>) {
     this.claimed = claimed;
@@ -70,6 +74,8 @@ export class JobRun<Payload> {
     try {
       const payload = await this.#context.format.decode(this.claimed.payload);
       isDecoded = true;
+      const { slices } = this.#context;
+      for (let wait = slices.wait(); wait !== undefined; wait = slices.wait()) await wait;
       this.fence.checkTime();
       if (this.fence.loss === undefined) await this.#handle(payload);
       // The end of the job must not overtake the writes that the handler has not awaited.
@@ -84,9 +90,11 @@ export class JobRun<Payload> {
     }
     this.#running.enter("returned");
     returned();
-    if (this.fence.loss !== undefined) return;
-    const isFinished = this.fence.isFinished || (await this.send("finish"));
-    this.#running.enter(isFinished ? "succeeded" : "failed");
+    if (this.fence.loss !== undefined) return this.#reportLoss();
+    if (this.fence.isFinished) return this.#running.enter("succeeded");
+    const sent = this.send("finish");
+    this.fence.noteEnd(sent);
+    this.#running.enter((await sent) ? "succeeded" : "failed");
   }
 
   #handle(payload: Payload): unknown {
@@ -104,18 +112,14 @@ export class JobRun<Payload> {
 
   /** Runs the handler's `finish`. `commit` must write the given operation in its transaction. */
   finish<Result>(commit: (finish: JobClaimOperation) => Promise<Result>): Promise<Result> {
-    if (this.#finishing !== undefined)
+    if (!this.#mayFinish)
       return Promise.reject(invalidArgument("finish was already called for this job"));
     const finishing = commit(this.fence.operation("finish"));
     this.#finishing = finishing;
-    finishing.then(
-      () => {
-        this.fence.isFinished = true;
-      },
-      () => {
-        this.#finishing = undefined;
-      },
-    );
+    this.#mayFinish = false;
+    finishing.catch(() => {
+      this.#mayFinish = true;
+    });
     return finishing;
   }
 
@@ -127,7 +131,8 @@ export class JobRun<Payload> {
 
   /** Ends the attempt as a failure, unless the claim has ended. Never rejects. */
   async fail(error: unknown, action: "fail" | "reject", reason?: RequestError): Promise<void> {
-    if (this.fence.loss !== undefined) return;
+    if (this.fence.loss !== undefined) return this.#reportLoss();
+    this.#isReported = true;
     this.abort(reason ?? new RequestError(rejected("LEASE_LOST", "the job's handler has failed")));
     this.#context.report(error, this);
     if (this.fence.isFinished) return;
@@ -135,6 +140,15 @@ export class JobRun<Payload> {
     await (hasCode(error, "NO_SPACE", "DISK_FULL")
       ? this.send("postpone")
       : this.send(action, errorBytes(error)));
+  }
+
+  /** Call this when the handler has ended without its claim. */
+  #reportLoss(): void {
+    const { loss, isFinished } = this.fence;
+    this.#running.enter("failed");
+    if (!this.#isReported && !isFinished && hasCode(loss, "LEASE_LOST"))
+      this.#context.report(loss, this);
+    this.#isReported = true;
   }
 
   /** Acts on the claim, with retries while the lease lasts. Returns whether the cluster did so. */

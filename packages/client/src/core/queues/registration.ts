@@ -35,6 +35,10 @@ export class Registration {
   /** While the waiting claims are being released, none of them may start. */
   #isHeld = false;
   #isClosing = false;
+  /** The slots that the cluster has, or is about to have. */
+  #slots = 0;
+  /** Set from a change to 0 slots on, after which the cluster may remove the worker. */
+  #paused: PromiseWithResolvers<void> | undefined;
   /** The cluster must get the changes in order. */
   #lastChange: Promise<unknown> = Promise.resolve();
   #cancelCheck: Cancel | undefined;
@@ -45,6 +49,7 @@ export class Registration {
     onAbort(lease.lost, () => {
       this.#isHeld = true;
       this.#cancelCheck?.();
+      this.#paused?.resolve();
       deps.jobs.abort(lease.lost.reason);
     });
   }
@@ -67,14 +72,29 @@ export class Registration {
     await this.#setSlots(prefetch.slots);
     while (!this.#isClosing) {
       const { jobs, isRegistered } = await backoff.outlast(take, signal);
-      if (!isRegistered || signal.aborted) return;
+      if (signal.aborted || !(isRegistered || (await this.#resumed()))) return;
       if (jobs.length > 0) this.#received(jobs);
-      else if (prefetch.isActive) this.#endPrefetch();
+      else if (prefetch.isActive) this.#giveBack();
     }
   }
 
-  /** Starts waiting jobs while the worker has room for them. */
-  startWaiting(): void {
+  /** Call this when a handler has ended. */
+  freed(): void {
+    this.#startWaiting();
+    if (this.#isHeld || this.#slots >= this.#deps.prefetch.slots) return;
+    const { usableCount } = this.#deps.jobs;
+    if (usableCount > this.#slots) this.#setSlots(usableCount).catch(this.#giveUp);
+  }
+
+  /** Waits until a worker that has given up its slots has some again. False if it has not. */
+  async #resumed(): Promise<boolean> {
+    const paused = this.#paused;
+    await paused?.promise;
+    if (this.#paused === paused) this.#paused = undefined;
+    return paused !== undefined && !this.lease.lost.aborted;
+  }
+
+  #startWaiting(): void {
     const { context, jobs } = this.#deps;
     while (!this.#isHeld && jobs.hasRoom) {
       const claimed = this.#waiting.shift()?.claimed;
@@ -99,9 +119,10 @@ export class Registration {
       if (claimed.token > this.#after) this.#waiting.push({ claimed, since });
     this.#after = Math.max(this.#after, claims.at(-1)?.token ?? 0);
     // If this fails, the worker keeps its slots, which only changes its speed.
-    if (!this.#isHeld && prefetch.adapt(this.#waiting.length + jobs.openCount))
+    const mayAdapt = !this.#isHeld && this.#slots === prefetch.slots;
+    if (mayAdapt && prefetch.adapt(this.#waiting.length + jobs.openCount))
       this.#setSlots(prefetch.slots).catch(() => undefined);
-    this.startWaiting();
+    this.#startWaiting();
     if (this.#cancelCheck === undefined) this.#checkStall();
   }
 
@@ -109,24 +130,25 @@ export class Registration {
     const { clock } = this.#deps.context.connection.deps;
     const since = this.#waiting[0]?.since;
     this.#cancelCheck = undefined;
-    if (since === undefined || this.#isHeld || !this.#deps.prefetch.isActive) return;
+    if (since === undefined || this.#isHeld) return;
     const leftMs = since + STALL_MS - clock.now();
     if (leftMs > 0) this.#cancelCheck = clock.timer(leftMs, () => this.#checkStall());
-    else this.#endPrefetch();
+    else this.#giveBack();
   }
 
-  #endPrefetch(): void {
+  /** Gives up the slots that the worker cannot use now, and the jobs that wait in them. */
+  #giveBack(): void {
     if (this.#isHeld) return;
     this.#isHeld = true;
     this.#deps.prefetch.reset();
-    this.#release(this.#deps.prefetch.slots).then(
-      () => {
-        this.#isHeld = this.#isClosing || this.lease.lost.aborted;
-        this.startWaiting();
-      },
-      () => this.lease.lose("the worker could not return its prefetched jobs"),
-    );
+    this.#release(this.#deps.jobs.usableCount).then(() => {
+      this.#isHeld = this.#isClosing || this.lease.lost.aborted;
+      this.freed();
+      if (this.#cancelCheck === undefined) this.#checkStall();
+    }, this.#giveUp);
   }
+
+  readonly #giveUp = (): void => this.lease.lose("the worker could not change its slots");
 
   /** Returns the claims that have not started in one operation, so that they keep their order. */
   async #release(slots: number): Promise<void> {
@@ -141,8 +163,12 @@ export class Registration {
     this.#waiting = this.#waiting.filter(({ claimed }) => claimed.token > released);
   }
 
-  #setSlots(slots: number): Promise<unknown> {
-    return this.#change({ action: "work", lease: this.lease.id, ...this.#deps.terms, slots });
+  async #setSlots(slots: number): Promise<void> {
+    if (slots === 0 && this.#slots > 0) this.#paused = Promise.withResolvers();
+    const paused = this.#paused;
+    this.#slots = slots;
+    await this.#change({ action: "work", lease: this.lease.id, ...this.#deps.terms, slots });
+    if (slots > 0) paused?.resolve();
   }
 
   /** Outlasts an outage for as long as the lease does. */

@@ -39,6 +39,14 @@ export class RunningJobs<Payload> {
     return this.#handlers.size < this.#limits.concurrency;
   }
 
+  /** The concurrency, less the handlers that still run after the end of their claim. */
+  get usableCount(): number {
+    const ended = this.#handlers
+      .keys()
+      .filter(({ fence }) => fence.isFinished || fence.loss !== undefined);
+    return this.#limits.concurrency - ended.toArray().length;
+  }
+
   get openCount(): number {
     return this.#open.size;
   }

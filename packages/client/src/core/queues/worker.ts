@@ -1,5 +1,6 @@
 import { ATTEMPTS_MAX, JOB_DEFAULTS, WORKER_SLOTS_MAX } from "@holdfast/protocol/commands";
 import { type Millis, messageOf } from "@holdfast/protocol/runtime";
+import { linkSignals } from "../base/abort-signals.ts";
 import {
   COUNT,
   checkFields,
@@ -81,7 +82,7 @@ export const WORKER_FIELDS: Fields<WorkerOptions> = {
   onError: FUNCTION,
 };
 
-export interface WorkerDeps<Payload> extends Omit<RunContext<Payload>, "report"> {
+export interface WorkerDeps<Payload> extends Omit<RunContext<Payload>, "report" | "slices"> {
   readonly leases: ClientLeases;
   readonly workers: ClientWorkers;
 }
@@ -99,6 +100,8 @@ export class Worker implements AsyncDisposable {
   readonly #onError: WorkerOptions["onError"];
   readonly #jobs: RunningJobs<unknown>;
   readonly #stop = new AbortController();
+  /** Fires when a call of `close` has waited for its timeout. */
+  readonly #late = new AbortController();
   readonly #warned = new Set<string>();
   #registration: Registration | undefined;
   #closing: Promise<void> | undefined;
@@ -125,12 +128,13 @@ export class Worker implements AsyncDisposable {
         exclusively: workers.exclusively,
         freed: (runMs, payloadBytes) => {
           prefetch.ran(runMs, payloadBytes);
-          this.#registration?.startWaiting();
+          this.#registration?.freed();
         },
       },
     );
     const context: RunContext<unknown> = {
       ...deps,
+      slices: workers.slices,
       report: (error, run) => this.#report(error, run),
     };
     this.#shared = { context, terms, prefetch, jobs: this.#jobs };
@@ -146,8 +150,11 @@ export class Worker implements AsyncDisposable {
   async close(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     checkFields("the close options", options, { timeoutMs: COUNT });
     const awaitsCaller = this.#jobs.enclosesCaller;
-    const { functions } = this.#deps.connection;
-    this.#closing ??= functions.outside(() => this.#close(options.timeoutMs ?? CLOSE_MS));
+    const { functions, deps } = this.#deps.connection;
+    this.#closing ??= functions.outside(() => this.#close());
+    void within(deps.clock, options.timeoutMs ?? CLOSE_MS, this.#closing).then(() =>
+      this.#late.abort(),
+    );
     if (!awaitsCaller) await this.#closing;
   }
 
@@ -155,13 +162,15 @@ export class Worker implements AsyncDisposable {
     await this.close();
   }
 
-  async #close(timeoutMs: Millis): Promise<void> {
+  async #close(): Promise<void> {
     const { connection, workers } = this.#deps;
     this.#stop.abort();
     this.#jobs.stop();
     const [registration, idle] = [this.#registration, this.#jobs.idle];
     registration?.close({ release: idle !== undefined });
-    if (idle !== undefined) await within(connection.deps.clock, timeoutMs, idle, connection.closed);
+    using giveUp = linkSignals(this.#late.signal, connection.closed);
+    if (idle !== undefined)
+      await within(connection.deps.clock, Number.POSITIVE_INFINITY, idle, giveUp.signal);
     this.#jobs.abort(
       new RequestError(rejected("CLOSED", "the worker was closed before the job ended")),
     );

@@ -1,7 +1,7 @@
 // The commands and results that clients and nodes share. The pure packages import them, so this
 // folder compiles without Node's types.
 
-export { claimId, isClaimId } from "@holdfast/base";
+export { claimId, isClaimId, isLocalClaimId, localClaimId } from "@holdfast/base";
 export { type Bounds, integerOf, sumOf } from "./addition.ts";
 export { APPEND_DIGITS, appendSpan, appendStem } from "./append.ts";
 export { decodeBatchHeader, SESSION_ID_BYTES } from "./codec/batch-header.ts";

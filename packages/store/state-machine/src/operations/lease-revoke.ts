@@ -41,7 +41,7 @@ export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
       if (left < count) page = yield* attachedPage(writer.layout, id, page);
       yield* deleteKeys(page.keys.slice(0, left), id, writer);
     }
-    yield* endWorkers(writer, id, expiry !== undefined);
+    yield* endWorkers(writer, lease, expiry !== undefined);
     if (isAll) writer.leases.end(id);
     else writer.leases.continueEnd(id);
     return { kind: "lease-revoke", revision: writer.revision, deleted: count };

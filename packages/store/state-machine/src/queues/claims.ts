@@ -3,6 +3,7 @@
 import {
   type ByteString,
   fromByteString,
+  isLocalClaimId,
   needScan,
   pause,
   type Row,
@@ -10,6 +11,7 @@ import {
 } from "@holdfast/base";
 import { BACKOFF_MS_MAX, type ClaimAction, type WorkerTerms } from "@holdfast/protocol/commands";
 import type { WorkMeter } from "../apply/work-meter.ts";
+import type { Lease } from "../leases/lease-table.ts";
 import { decodeJob, lineKey, SECTIONS, sectionEnd } from "../rows/job-row.ts";
 import { decodeNumbers, encodeNumbers, type QueueRecord, type Ticket } from "../rows/queue-row.ts";
 import { CorruptRowError } from "../rows/row-decoder.ts";
@@ -25,6 +27,7 @@ export interface QueueWriter {
 
 /** One lost worker is routine. A job that loses this many in a row is a suspect. */
 const SUSPECT_LOSSES = 2;
+const NO_CRASH = Number.NEGATIVE_INFINITY;
 const POSTPONE_MS = 1000;
 /** The jitter adds up to this share to a backoff. */
 const JITTER = 0.5;
@@ -130,34 +133,35 @@ function backoffMs({ backoffMs: firstMs }: WorkerTerms, attempts: number, token:
  * Removes the workers of a lease, and gives their jobs to others. Only an expiry counts as an
  * attempt: a worker that revokes its lease has not crashed.
  */
-export function* endWorkers(writer: QueueWriter, lease: bigint, hasExpired: boolean): Steps<void> {
-  for (const worker of writer.queues.workersOf(lease)) {
-    yield* endWorker(writer, worker, hasExpired);
+export function* endWorkers(writer: QueueWriter, lease: Lease, hasExpired: boolean): Steps<void> {
+  const { queues } = writer;
+  // A live worker renews its lease within half of the TTL, so later claims went to a dead one. A
+  // local lease ends as soon as its directory is opened again.
+  const deadMs = isLocalClaimId(lease.id) ? 0 : (lease.ttlSeconds * 1000) / 2;
+  for (const worker of queues.workersOf(lease.id)) {
+    yield* endWorker(writer, worker, hasExpired ? queues.timeMs - deadMs : NO_CRASH);
     yield* dispatch(writer, worker.queue);
   }
 }
 
 export function* endAllWorkers(writer: QueueWriter): Steps<void> {
   for (const queue of writer.queues.all())
-    for (const worker of [...queue.workers]) yield* endWorker(writer, worker, false);
+    for (const worker of [...queue.workers]) yield* endWorker(writer, worker, NO_CRASH);
 }
 
-function* endWorker(
-  { queues, work }: QueueWriter,
-  worker: Worker,
-  hasExpired: boolean,
-): Steps<void> {
+/** @param diedByMs the latest time at which the worker can have crashed */
+function* endWorker({ queues, work }: QueueWriter, worker: Worker, diedByMs: number): Steps<void> {
   for (const claim of [...worker.claims]) {
     queues.removeClaim(claim);
-    // A suspect may have been assigned to a worker that was already dead.
-    if (hasExpired && (claim.isStarted || !claim.isSuspect)) yield* countLoss(queues, claim);
+    const mayHaveRun = claim.sinceMs <= diedByMs && (claim.isStarted || !claim.isSuspect);
+    if (mayHaveRun) yield* countLoss(queues, claim);
     else putBack(queues, worker.queue, claim);
     if (work.spend(2)) yield* pause();
   }
   queues.removeWorker(worker);
 }
 
-/** A job dies of a crash only if it ran alone. So its last attempt after a crash always does. */
+/** A job dies of a crash only if it ran alone. */
 function* countLoss(table: QueueTable, claim: Claim): Steps<void> {
   const { queue, terms } = claim.worker;
   const row = yield* needRow(lineKey(queue.prefix, claim.position));
@@ -166,6 +170,6 @@ function* countLoss(table: QueueTable, claim: Claim): Steps<void> {
   queue.state.failed++;
   if (claim.isSuspect && attempts >= terms.attemptsMax)
     return yield* bury(table, queue, { ...takeJob(table, row), attempts, error: CRASHED });
-  const isSuspect = losses >= SUSPECT_LOSSES || attempts + 1 >= terms.attemptsMax;
+  const isSuspect = losses >= SUSPECT_LOSSES;
   putBack(table, queue, { position: claim.position, losses, isSuspect });
 }

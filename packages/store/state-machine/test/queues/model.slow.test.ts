@@ -7,7 +7,7 @@ import { decodeJob, payloadKey, SECTIONS } from "../../src/rows/job-row.ts";
 import { decodeWorker, workerKey } from "../../src/rows/queue-row.ts";
 import { uint64At } from "../../src/rows/row-layout.ts";
 import type { TestStore } from "../test-store.ts";
-import { NaiveQueue } from "./naive-queue.ts";
+import { LEASE_TTL_SECONDS, NaiveQueue } from "./naive-queue.ts";
 import {
   type Action,
   type Entry,
@@ -188,7 +188,7 @@ class Comparison {
     const renewedIndex = this.#leases.get(id);
     if (what === "grant")
       return {
-        operation: { kind: "lease-grant", id, ttlSeconds: 10 },
+        operation: { kind: "lease-grant", id, ttlSeconds: LEASE_TTL_SECONDS },
         failure: renewedIndex === undefined ? undefined : "lease-exists",
         run: () => void this.#leases.set(id, this.twins.steady.machine.applied.index + 1),
       };

@@ -1,6 +1,8 @@
 import type { ClaimAction, WorkerTerms } from "@holdfast/protocol/commands";
 import { expect } from "vitest";
 
+export const LEASE_TTL_SECONDS = 1;
+
 /** The state's clock has steps of this length, and no wait ends in the step in which it began. */
 const STEP_MS = 10;
 const POSTPONE_MS = 1000;
@@ -127,13 +129,14 @@ export class NaiveQueue {
   endWorker(lease: bigint, hasCrashed: boolean): void {
     const attemptsMax = this.workers.get(lease)?.attemptsMax ?? 0;
     for (const job of this.#heldBy(lease)) {
-      const mayHaveRun = !job.isSuspect || job.claim?.isStarted;
+      const wasAlive = (job.claim?.sinceMs ?? 0) <= this.nowMs - (LEASE_TTL_SECONDS * 1000) / 2;
+      const mayHaveRun = wasAlive && (!job.isSuspect || job.claim?.isStarted);
       Object.assign(job, { claim: undefined, state: "ready" });
       if (!hasCrashed || !mayHaveRun) continue;
       job.attempts++;
       job.losses++;
       if (job.isSuspect && job.attempts >= attemptsMax) this.#bury(job);
-      else job.isSuspect = job.losses >= 2 || job.attempts + 1 >= attemptsMax;
+      else job.isSuspect = job.losses >= 2;
     }
     this.workers.delete(lease);
   }

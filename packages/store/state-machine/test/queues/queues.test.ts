@@ -31,7 +31,10 @@ function startWorker(store: TestStore, lease: bigint, attemptsMax: number = TERM
         (job) => `${toByteString(job.payload)} ${job.attempt}${job.isSuspect ? "?" : ""}`,
       ),
     act: (action: "start" | "finish") => store.do(jobClaim("q", claims()[0]?.token ?? 1, action)),
-    crash: () => store.do({ kind: "lease-revoke", id: lease, expiry }),
+    crash(expiresInMs = 10_000) {
+      store.timeMs = (store.timeMs ?? 0) + expiresInMs;
+      store.do({ kind: "lease-revoke", id: lease, expiry });
+    },
   };
 }
 
@@ -55,9 +58,19 @@ describe("a job that crashes its workers", () => {
   test("gets a run alone even if it has only one attempt", () => {
     const store = storeWith("job");
 
-    startWorker(store, 1n, 1).crash();
+    for (const lease of [1n, 2n]) startWorker(store, lease, 1).crash();
 
-    expect(startWorker(store, 2n, 1).jobs()).toEqual(["job 2?"]);
+    expect(startWorker(store, 3n, 1).jobs()).toEqual(["job 3?"]);
+  });
+
+  test("is not assumed after one crash, however many dead workers a job passes through", () => {
+    const store = storeWith("job");
+    const workers = [1n, 2n].map((lease) => startWorker(store, lease, 2));
+
+    workers[0]?.crash();
+    workers[1]?.crash(3_000);
+
+    expect(startWorker(store, 3n, 2).jobs()).toEqual(["job 2"]);
   });
 
   test("loses no attempt with a worker that has not started it", () => {
@@ -70,6 +83,7 @@ describe("a job that crashes its workers", () => {
 
   test("waits for the other jobs of its worker, which gets no new ones", () => {
     const store = storeWith("suspect");
+    startWorker(store, 3n).crash();
     const crashing = startWorker(store, 1n, 2);
     const busy = startWorker(store, 2n, 2);
     store.do(jobAdd("q", "earlier"));
@@ -78,7 +92,7 @@ describe("a job that crashes its workers", () => {
 
     expect(busy.jobs()).toEqual(["earlier 1"]);
     busy.act("finish");
-    expect(busy.jobs()).toEqual(["suspect 2?"]);
+    expect(busy.jobs()).toEqual(["suspect 3?"]);
     busy.act("finish");
     expect(busy.jobs()).toEqual(["later 1"]);
   });

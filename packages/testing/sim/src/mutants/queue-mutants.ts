@@ -67,7 +67,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "job-dies-beside-a-poison-job",
     file: `${QUEUES}/claims.ts`,
-    code: "const isSuspect = losses >= SUSPECT_LOSSES || attempts + 1 >= terms.attemptsMax;",
+    code: "const isSuspect = losses >= SUSPECT_LOSSES;",
     instead:
       "const isSuspect = false; if (attempts >= terms.attemptsMax) return yield* bury(table, queue, { ...takeJob(table, row), attempts, error: CRASHED });",
     seenBy: ["I79"],
