@@ -26,6 +26,18 @@ export async function fillAndFinishJobs(
   await expect(fill()).rejects.toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
 
   await using consumer = await cluster.connect({ callTimeoutMs: 30_000 });
+  const rejections: unknown[] = [];
+  const chaining = consumer
+    .queue("fill")
+    .work((job) => job.finish((tx) => tx.queue("next").add(1)), {
+      attemptsMax: 1,
+      onError: (error) => rejections.push(error),
+    });
+  await eventually(() => rejections.length > 0);
+  // The worker keeps the job for a second, instead of failing on all the others too.
+  await queue.counts();
+  await chaining.close();
+  expect(rejections).toMatchObject([{ code: "NO_SPACE" }]);
   const worker = consumer
     .queue("fill")
     .work((job) => job.finish((tx) => tx.add("finished", 1)), { concurrency: 16 });

@@ -41,6 +41,7 @@ import { LeaseTable } from "./leases/lease-table.ts";
 import { LimitsTable } from "./limits/limits-table.ts";
 import type { ApplyContext } from "./operation-rules.ts";
 import { rulesOf } from "./operation-table.ts";
+import { endRestoredWorkers } from "./queues/claims.ts";
 import { jobRowKeys } from "./queues/job-row-keys.ts";
 import { QueueTable } from "./queues/queue-table.ts";
 import type { StatePoint } from "./read/state-point.ts";
@@ -356,6 +357,8 @@ export class StateMachine {
     if (this.#imported !== undefined) yield* this.#import(this.#imported);
     this.#leases.beginEntry(entry.index);
     this.#leases.deadlines.beginEntry(entry.payload && timeOfEntry(entry.payload));
+    if (this.#queues.isRestored && this.#leases.deadlines.isEntryDated)
+      yield* endRestoredWorkers(this.#revision);
     const results = entry.payload === undefined ? [] : yield* this.#applyCommands(entry);
     yield* this.#leases.write(this.#revision.work);
     this.#revision.writeBlock();
@@ -591,7 +594,8 @@ export class StateMachine {
   /** Precedes each commit point. */
   #writeMeta(): void {
     this.keyIndex.write();
-    this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, this.#meta));
+    const meta = this.#queues.isUsed ? ({ ...this.#meta, hasQueues: true } as const) : this.#meta;
+    this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, meta));
   }
 
   #sessionBatchOf(

@@ -5,6 +5,7 @@ import {
   type JobClaimOperation,
 } from "@holdfast/protocol/commands";
 import { type Millis, messageOf } from "@holdfast/protocol/runtime";
+import { linkSignals } from "../base/abort-signals.ts";
 import {
   hasCode,
   invalidArgument,
@@ -14,12 +15,14 @@ import {
 } from "../base/request-error.ts";
 import { textOf } from "../calls/entry.ts";
 import { resultError } from "../calls/operation-response.ts";
+import { within } from "../calls/waiting.ts";
 import { InvalidValueError } from "../collections/invalid-value-error.ts";
 import { Backoff } from "../connection/backoff.ts";
 import type { Connection } from "../connection/connection.ts";
 import { JobFence } from "../functions/job-fence.ts";
 import { RunningFunction } from "../functions/running-function.ts";
 import type { Lease } from "../leases/lease.ts";
+import type { FullStorePause } from "./full-store-pause.ts";
 import type { HandlerSlices } from "./handler-slices.ts";
 import type { JobFormat } from "./job-format.ts";
 import { UnrecoverableError } from "./unrecoverable-error.ts";
@@ -29,6 +32,7 @@ export interface RunContext<Payload> {
   readonly connection: Connection;
   readonly format: Pick<JobFormat<unknown, Payload>, "name" | "wholeName" | "decode">;
   readonly slices: HandlerSlices;
+  readonly fullStore: FullStorePause;
   /** Calls the application's handler. */
   handle(run: JobRun<Payload>, payload: Payload): unknown;
   /** Reports a failed attempt, or an outcome that the cluster has not accepted. */
@@ -136,10 +140,21 @@ export class JobRun<Payload> {
     this.abort(reason ?? new RequestError(rejected("LEASE_LOST", "the job's handler has failed")));
     this.#context.report(error, this);
     if (this.fence.isFinished) return;
-    // A full store is not the job's fault, and must not use up its attempts.
-    await (hasCode(error, "NO_SPACE", "DISK_FULL")
-      ? this.send("postpone")
-      : this.send(action, errorBytes(error)));
+    if (hasCode(error, "NO_SPACE", "DISK_FULL")) await this.#postpone();
+    else await this.send(action, errorBytes(error));
+  }
+
+  /**
+   * A full store is not the job's fault, and must not use up its attempts. Keeping the claim for a
+   * while stops the cluster from sending further jobs that would fail too.
+   */
+  async #postpone(): Promise<void> {
+    const { connection, fullStore } = this.#context;
+    const { clock } = connection.deps;
+    const waitMs = Math.min(fullStore.pauseMs(clock.now()), (this.deadline - clock.now()) / 2);
+    using stop = linkSignals(this.#lease.lost, fullStore.stop);
+    if (!stop.signal.aborted) await within(clock, waitMs, undefined, stop.signal);
+    await this.send("postpone");
   }
 
   /** Call this when the handler has ended without its claim. */

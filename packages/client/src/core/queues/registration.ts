@@ -6,6 +6,7 @@ import type {
 } from "@holdfast/protocol/commands";
 import type { Cancel, Millis } from "@holdfast/protocol/runtime";
 import { onAbort } from "../base/abort-signals.ts";
+import { closedError } from "../base/request-error.ts";
 import { TIMEOUT_MS_MAX } from "../calls/call.ts";
 import { resultError } from "../calls/operation-response.ts";
 import { Backoff } from "../connection/backoff.ts";
@@ -50,7 +51,8 @@ export class Registration {
       this.#isHeld = true;
       this.#cancelCheck?.();
       this.#paused?.resolve();
-      deps.jobs.abort(lease.lost.reason);
+      const { isClosed } = deps.context.connection;
+      deps.jobs.abort(isClosed ? closedError("not-applied") : lease.lost.reason);
     });
   }
 

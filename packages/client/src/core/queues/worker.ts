@@ -20,6 +20,7 @@ import { Backoff } from "../connection/backoff.ts";
 import type { ClientLeases } from "../leases/client-leases.ts";
 import { LEASE_TTL_SECONDS } from "../leases/lease.ts";
 import type { ClientWorkers } from "./client-workers.ts";
+import { FullStorePause } from "./full-store-pause.ts";
 import { JOB_MS } from "./job-format.ts";
 import { type JobRun, REPORT_TIMEOUT_MS, type RunContext } from "./job-run.ts";
 import { Prefetch } from "./prefetch.ts";
@@ -82,7 +83,8 @@ export const WORKER_FIELDS: Fields<WorkerOptions> = {
   onError: FUNCTION,
 };
 
-export interface WorkerDeps<Payload> extends Omit<RunContext<Payload>, "report" | "slices"> {
+export interface WorkerDeps<Payload>
+  extends Omit<RunContext<Payload>, "report" | "slices" | "fullStore"> {
   readonly leases: ClientLeases;
   readonly workers: ClientWorkers;
 }
@@ -135,6 +137,7 @@ export class Worker implements AsyncDisposable {
     const context: RunContext<unknown> = {
       ...deps,
       slices: workers.slices,
+      fullStore: new FullStorePause(this.#stop.signal),
       report: (error, run) => this.#report(error, run),
     };
     this.#shared = { context, terms, prefetch, jobs: this.#jobs };

@@ -144,6 +144,12 @@ export function* endWorkers(writer: QueueWriter, lease: Lease, hasExpired: boole
   }
 }
 
+/** The workers of a restored state may have seen later claims, or belong to another cluster. */
+export function* endRestoredWorkers(writer: QueueWriter): Steps<void> {
+  yield* endAllWorkers(writer);
+  writer.queues.endRestore();
+}
+
 export function* endAllWorkers(writer: QueueWriter): Steps<void> {
   for (const queue of writer.queues.all())
     for (const worker of [...queue.workers]) yield* endWorker(writer, worker, NO_CRASH);

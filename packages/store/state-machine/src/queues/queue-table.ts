@@ -15,12 +15,12 @@ import { queueRowsPrefix } from "../rows/job-row.ts";
 import { idAt } from "../rows/lease-row.ts";
 import {
   type ClaimRecord,
-  decodeNumbers,
   decodeQueue,
+  decodeQueuesHead,
   decodeWorker,
   emptyQueue,
-  encodeNumbers,
   encodeQueue,
+  encodeQueuesHead,
   encodeWorker,
   type QueueRecord,
   type Ticket,
@@ -88,6 +88,8 @@ export class QueueTable {
   items = 0;
   /** Add the counters of all queues to get the totals since the load. It is not replicated. */
   readonly totalsOffset: JobTotals = { added: 0, finished: 0, failed: 0 };
+  /** See `QueuesHead`. */
+  isRestored = false;
   readonly #writer: RowWriter;
   readonly #limits: LimitsTable;
   readonly #deadlines: Pick<DeadlineIndex, "clock">;
@@ -149,7 +151,8 @@ export class QueueTable {
     const { queuesKey, queuePrefix, queueEnd, workerPrefix, workerEnd } = this.layout;
     const [head] = yield* needRows([queuesKey]);
     if (head === undefined) return;
-    [this.#lastNumber = 0, this.rows.checksum = 0] = decodeNumbers(head, "queues", 2);
+    const { lastNumber, checksum, isRestored } = decodeQueuesHead(head);
+    [this.#lastNumber, this.rows.checksum, this.isRestored] = [lastNumber, checksum, isRestored];
     this.rows.publish();
     yield* eachRow(queuePrefix, queueEnd, ({ key, value }) => {
       this.#addQueue(key.slice(queuePrefix.length), decodeQueue(value)).sum = sumOfRow(key, value);
@@ -263,13 +266,20 @@ export class QueueTable {
     this.changedWorker(worker);
   }
 
+  /** Call this after removing the workers of a restored state. */
+  endRestore(): void {
+    this.isRestored = false;
+    this.#writeHead();
+    this.findNextMs();
+  }
+
   /** Call this with the time of each new delay. */
   expect(dueMs: number): void {
     if (dueMs < this.nextMs) this.nextMs = dueMs;
   }
 
   findNextMs(): void {
-    this.nextMs = Number.POSITIVE_INFINITY;
+    this.nextMs = this.isRestored && this.#workers.size > 0 ? 0 : Number.POSITIVE_INFINITY;
     for (const queue of this.#queues.values()) this.expect(nextMsOf(queue));
   }
 
@@ -283,12 +293,18 @@ export class QueueTable {
       worker.sum = rows.replace(workerKey(layout, lease, queue.name), row, worker.sum);
     }
     for (const queue of this.#changedQueues) this.#writeQueue(queue);
-    this.#writer.put(layout.queuesKey, encodeNumbers(encoder, [this.#lastNumber, rows.checksum]));
+    this.#writeHead();
     this.#changedWorkers.clear();
     this.#changedQueues.clear();
     const woken = this.#woken;
     this.#woken = new Set();
     return woken;
+  }
+
+  #writeHead(): void {
+    const { rows, isRestored } = this;
+    const head = { lastNumber: this.#lastNumber, checksum: rows.checksum, isRestored };
+    this.#writer.put(this.layout.queuesKey, encodeQueuesHead(this.encoder, head));
   }
 
   #writeQueue(queue: Queue): void {

@@ -1,6 +1,6 @@
 import { needRows, type Steps, toByteString } from "@holdfast/base";
 import type { ClaimsQuery, WorkerTerms } from "@holdfast/protocol/commands";
-import { decodeNumbers, decodeWorker, workerKey } from "../rows/queue-row.ts";
+import { decodeQueuesHead, decodeWorker, workerKey } from "../rows/queue-row.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 
 /** How the state knows a worker. */
@@ -20,6 +20,6 @@ export function* registrationSteps(
     layout.queuesKey,
   ]);
   if (row === undefined || head === undefined) return undefined;
-  const [tokenMax = 0] = decodeNumbers(head, "queues", 2);
-  return { terms: decodeWorker(row).terms, tokenMax };
+  const { lastNumber: tokenMax, isRestored } = decodeQueuesHead(head);
+  return isRestored ? undefined : { terms: decodeWorker(row).terms, tokenMax };
 }

@@ -14,6 +14,8 @@ export interface StateMeta {
   readonly sessionsEndedUpTo: LogIndex;
   /** CRC-32C over all applied entries with their index and term (decision 17). */
   readonly rollingHash: number;
+  /** Set once the state has had a queue. Version 0.6.0 then refuses to open it. */
+  readonly hasQueues?: true;
 }
 
 /** As in etcd, an empty store has revision 1 and compacted revision -1. */
@@ -29,7 +31,8 @@ export const FRESH_STATE: StateMeta = Object.freeze({
 /**
  * The format of all rows together. It rises when rows get a meaning that an older build would miss.
  */
-const STATE_FORMAT = 1;
+const STATE_FORMAT = 2;
+const FORMAT_WITHOUT_QUEUES = 1;
 const VERSION = 1;
 const BYTES = 2 + 5 * 8 + 4;
 
@@ -37,7 +40,7 @@ export function encodeMeta(encoder: RowEncoder, meta: StateMeta): Uint8Array {
   return encoder
     .begin(BYTES)
     .byte(VERSION)
-    .byte(STATE_FORMAT)
+    .byte(meta.hasQueues ? STATE_FORMAT : FORMAT_WITHOUT_QUEUES)
     .uint64(meta.appliedIndex)
     .uint64(meta.appliedTerm)
     .uint64(meta.revision)
@@ -62,10 +65,10 @@ export class NewerStateError extends HoldfastError {
 export function decodeMeta(row: Uint8Array): StateMeta {
   const decoder = new RowDecoder(row, "meta").version(VERSION);
   const format = decoder.byte();
-  if (format < STATE_FORMAT) throw new CorruptRowError("there is no state of format 0");
+  if (format === 0) throw new CorruptRowError("there is no state of format 0");
   if (format > STATE_FORMAT) {
     throw new NewerStateError(
-      `the state uses format ${format}, but this build reads only format ${STATE_FORMAT}: run the newer version that wrote it`,
+      `the state uses format ${format}, but this build reads only formats up to ${STATE_FORMAT}: run the newer version that wrote it`,
     );
   }
   return {
@@ -75,5 +78,6 @@ export function decodeMeta(row: Uint8Array): StateMeta {
     compactRevision: decoder.uint64() - 1,
     rollingHash: decoder.uint32(),
     sessionsEndedUpTo: decoder.uint64(),
+    ...(format === STATE_FORMAT && { hasQueues: true }),
   };
 }

@@ -72,6 +72,23 @@ export function workerKey(layout: RowLayout, lease: bigint, queue: ByteString): 
   return layout.workerPrefix + idKey(lease) + queue;
 }
 
+/** The row that all queues share. */
+export interface QueuesHead {
+  readonly lastNumber: number;
+  readonly checksum: number;
+  /** Set from a restore until the next dated entry, which removes the old cluster's workers. */
+  readonly isRestored: boolean;
+}
+
+export function encodeQueuesHead(encoder: RowEncoder, head: QueuesHead): Uint8Array {
+  return encodeNumbers(encoder, [head.lastNumber, head.checksum, ...(head.isRestored ? [1] : [])]);
+}
+
+export function decodeQueuesHead(row: Uint8Array): QueuesHead {
+  const decoder = new RowDecoder(row, "queues").version(VERSION);
+  return { lastNumber: decoder.varint(), checksum: decoder.varint(), isRestored: !decoder.isAtEnd };
+}
+
 export function emptyQueue(number: number): QueueRecord {
   return queueOf([number]);
 }

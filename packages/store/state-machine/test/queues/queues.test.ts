@@ -1,6 +1,8 @@
 import { toByteString } from "@holdfast/base";
 import { bytes, jobAdd, jobClaim, put, queueChange, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
+import { restoredRow } from "../../src/index.ts";
+import { SortedRows } from "../memory-rows.ts";
 import { TestStore } from "../test-store.ts";
 import { claimsOf, deadOf, summaryOf } from "./queue-reads.ts";
 
@@ -96,6 +98,32 @@ describe("a job that crashes its workers", () => {
     busy.act("finish");
     expect(busy.jobs()).toEqual(["later 1"]);
   });
+});
+
+test("a restore removes the workers, and counts no attempt", () => {
+  const source = storeWith("job");
+  startWorker(source, 1n);
+  const rows = new SortedRows();
+  for (const row of source.rows.published.all()) {
+    const restored = restoredRow(row, source.machine.layout, { bumpRevision: 1000 });
+    if (restored !== undefined) rows.put(restored.key, restored.value);
+  }
+
+  const store = new TestStore(rows);
+  expect(store.machine.nextDueMs).toBe(0);
+  store.timeMs = 2_000;
+  store.do({ kind: "session-open" });
+
+  expect(summaryOf(store, "q")).toMatchObject({ ready: 1, running: 0, workers: 0 });
+  expect(startWorker(store, 2n).jobs()).toEqual(["job 1"]);
+  expect(store.restarted().machine.nextDueMs).toBeGreaterThan(2_000);
+});
+
+test("only a state that has had a queue is in a format that version 0.6.0 refuses", () => {
+  const formatOf = ({ rows, machine }: TestStore) =>
+    rows.published.get(machine.layout.metaKey)?.[1];
+
+  expect([formatOf(storeWith()), formatOf(storeWith("job"))]).toEqual([1, 2]);
 });
 
 describe("the limit of queues", () => {

@@ -172,9 +172,9 @@ test("detects any corruption to a row", async () => {
 test("the meta row of a store without compactions can be decoded", () => {
   expect(decodeMeta(encodeMeta(new RowEncoder(), FRESH_STATE))).toEqual(FRESH_STATE);
   const newer = Uint8Array.from(encodeMeta(new RowEncoder(), FRESH_STATE));
-  newer[1] = 2;
+  newer[1] = 3;
   expect(() => decodeMeta(newer)).toThrowErrorMatchingInlineSnapshot(
-    `[NewerStateError: the state uses format 2, but this build reads only format 1: run the newer version that wrote it]`,
+    `[NewerStateError: the state uses format 3, but this build reads only formats up to 2: run the newer version that wrote it]`,
   );
   const meta = { ...FRESH_STATE, sessionsEndedUpTo: 300 };
   expect(decodeMeta(encodeMeta(new RowEncoder(), meta))).toEqual(meta);
