@@ -7,8 +7,10 @@ export function holdfastQueue(store, name) {
   return {
     add: (job, group) => queue.add(job, { group }),
     work(handle, { concurrency, writes }) {
-      const finish = ({ payload, finish }) =>
-        finish((tx) => tx.put(`done.${payload.id}`, "yes")).then(() => handle(payload));
+      const finish = (job) => {
+        handle(job.payload);
+        return job.finish((tx) => tx.put(`done.${job.payload.id}`, "yes"));
+      };
       const worker = queue.work(writes ? finish : (job) => handle(job.payload), { concurrency });
       return () => worker.close();
     },

@@ -2,7 +2,8 @@ import { checkFields } from "./base/fields.ts";
 import { invalidArgument } from "./base/request-error.ts";
 import { textOf } from "./calls/entry.ts";
 import type { PrefixedKeys } from "./keys/prefixed-keys.ts";
-import { type JobRun, REPORT_TIMEOUT_MS } from "./queues/job-run.ts";
+import { REPORT_OPTIONS } from "./queues/finish-batches.ts";
+import type { JobRun } from "./queues/job-run.ts";
 import { Transaction } from "./transaction.ts";
 import {
   runTransaction,
@@ -93,7 +94,7 @@ export class Job<Payload = unknown, Store = unknown> {
             attempt.jobs.finish = finish;
             return run?.(new Transaction(attempt, keys.prefix)) as Result | Promise<Result>;
           },
-          { ...options, timeoutMs: options.timeoutMs ?? REPORT_TIMEOUT_MS },
+          { ...options, timeoutMs: options.timeoutMs ?? REPORT_OPTIONS.timeoutMs },
         ),
       );
     });

@@ -54,11 +54,14 @@ export interface Fence {
   readonly job: JobCheck | undefined;
   /** Fires {@link lost} if the lease's timer is overdue. */
   checkTime(): void;
-  noteWrite(operation: Operation, sent: Promise<OperationResult>): void;
+  noteWrite(operation: Operation, sent: Promise<unknown>): void;
 }
 
 export interface JobCheck {
   operation(action: "check"): JobClaimOperation;
+  isEndedBy(operation: Operation): boolean;
+  /** Call this when the job's end is sent, with whether it commits. */
+  noteEnd(outcome: Promise<boolean>): void;
   /**
    * Waits for the job's end if that is in flight. A check also fails after the end has committed.
    */
@@ -170,13 +173,22 @@ export async function writeFenced(
   send: (guarded: Operation) => Promise<OperationResult>,
 ): Promise<OperationResult> {
   const compares = fences.flatMap((fence) => fence.compares);
+  const lock = fences.at(-1)?.lock;
+  // The end of a job checks its claim itself, so alone it needs no transaction around it.
+  const ending = fences.find(({ job }) => job?.isEndedBy(operation))?.job;
+  const isBare = ending !== undefined && fences.length === 1;
+  const unwrap = (result: OperationResult): OperationResult =>
+    !isBare && result.kind === "txn" && result.succeeded
+      ? (result.responses[0] as OperationResult)
+      : result;
   const sendGuarded = async (writes: readonly TxnBranchOperation[]): Promise<OperationResult> => {
     const loss = lossOf(fences);
     if (loss !== undefined) throw fencedError(loss);
     const jobs = fences.flatMap(({ job }) => job ?? []);
     const success = [...writes, ...jobs.map((job) => job.operation("check"))];
-    const sent = send({ kind: "txn", compares, success, failure: [] });
+    const sent = send(isBare ? operation : { kind: "txn", compares, success, failure: [] });
     for (const fence of fences) fence.noteWrite(operation, sent);
+    ending?.noteEnd(sent.then((result) => isCommitted(unwrap(result))));
     const result = await sent;
     if (result.kind !== "failed" || result.failure.reason !== "claim-lost") return result;
     const finished = await Promise.all(jobs.map((job) => job.hasFinished()));
@@ -187,10 +199,13 @@ export async function writeFenced(
     throw fencedError(error);
   };
   checkDeletions(fences, operation);
-  const lock = fences.at(-1)?.lock;
   if (lock !== undefined) return writeLocked(lock, operation as TxnBranchOperation, sendGuarded);
-  const result = await sendGuarded([operation as TxnBranchOperation]);
-  return result.kind === "txn" ? (result.responses[0] as OperationResult) : result;
+  return unwrap(await sendGuarded([operation as TxnBranchOperation]));
+}
+
+function isCommitted(result: OperationResult): boolean {
+  // The result of a conflict is so small that a session always stores it.
+  return result.kind === "txn" ? result.succeeded : result.kind === "answer-gone";
 }
 
 export function lossOf(fences: readonly Fence[]): RequestError | undefined {

@@ -1,4 +1,4 @@
-import type { JobClaimOperation, Operation, OperationResult } from "@holdfast/protocol/commands";
+import type { JobClaimOperation, Operation } from "@holdfast/protocol/commands";
 import { emptyBytes } from "@holdfast/protocol/runtime";
 import type { RequestError } from "../base/request-error.ts";
 import type { Fence, JobCheck } from "./fence.ts";
@@ -41,7 +41,15 @@ export class JobFence implements Fence, JobCheck {
     return this.isFinished ? undefined : this;
   }
 
-  /** Call this when the job's end is sent, with whether it commits. */
+  isEndedBy(operation: Operation): boolean {
+    return (
+      operation.kind === "txn" &&
+      operation.success.some(
+        (one) => one.kind === "job-claim" && one.action === "finish" && one.token === this.#token,
+      )
+    );
+  }
+
   noteEnd(outcome: Promise<boolean>): void {
     this.#ending = outcome.then(
       (commits) => {
@@ -75,24 +83,10 @@ export class JobFence implements Fence, JobCheck {
     this.#lease.checkTime();
   }
 
-  noteWrite(operation: Operation, sent: Promise<OperationResult>): void {
-    const ends =
-      operation.kind === "txn" &&
-      operation.success.some(
-        (one) => one.kind === "job-claim" && one.action === "finish" && one.token === this.#token,
-      );
-    if (ends) this.noteEnd(sent.then(isCommitted));
+  noteWrite(_operation: Operation, sent: Promise<unknown>): void {
     this.#openWrites ??= new Set();
     const open = this.#openWrites.add(sent);
     const end = (): void => void open.delete(sent);
     sent.then(end, end);
   }
-}
-
-/** Whether a transaction and the one that fences it have both succeeded. */
-function isCommitted(result: OperationResult): boolean {
-  // The result of a conflict is so small that a session always stores it.
-  if (result.kind !== "txn") return result.kind === "answer-gone";
-  const [inner] = result.responses;
-  return result.succeeded && inner?.kind === "txn" && inner.succeeded;
 }

@@ -6,7 +6,7 @@ import {
   type JobAddOperation,
   QUEUE_NAME_BYTES_MAX,
 } from "@holdfast/protocol/commands";
-import { emptyBytes, type Random, randomBytes } from "@holdfast/protocol/runtime";
+import { emptyBytes, type Random } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { type Fields, POSITIVE, type Rule, rule } from "../base/fields.ts";
 import { invalidArgument } from "../base/request-error.ts";
@@ -51,7 +51,9 @@ export interface AddedJob {
 
 /** UTF-8 has at most this many bytes for each unit of a string. */
 const UTF8_BYTES_MAX = 3;
-const RANDOM_ID_BYTES = 12;
+/** A random id has 96 bits. */
+const idWords = new Uint32Array(3);
+const idBytes = new Uint8Array(idWords.buffer);
 const NO_BYTES: Uint8Array = emptyBytes();
 
 export const JOB_FIELD: Rule = rule(
@@ -116,14 +118,14 @@ export class JobFormat<Input, Output> {
     if (id === undefined && idTtlSeconds !== undefined)
       throw invalidArgument("idTtlSeconds requires an id");
     const ownId = id ?? randomId(connection.deps.random);
-    const [idBytes, groupBytes] = [toBytes(ownId), optionalBytes(group)];
+    const [ownIdBytes, groupBytes] = [toBytes(ownId), optionalBytes(group)];
     const trace = optionalBytes(connection.tracer?.parent());
     const operation = this.#payloads.encode(this.name, payload).then(
       (json): JobAddOperation => ({
         kind: "job-add",
         queue: this.wholeName,
         payload: toBytes(json),
-        id: idBytes,
+        id: ownIdBytes,
         idTtlSeconds: id === undefined ? 0 : (idTtlSeconds ?? JOB_DEFAULTS.idTtlSeconds),
         group: groupBytes,
         delayMs: Math.ceil(delayMs),
@@ -140,7 +142,8 @@ export class JobFormat<Input, Output> {
 }
 
 function randomId(random: Random): string {
-  return randomBytes(random, RANDOM_ID_BYTES).toHex();
+  for (let at = 0; at < idWords.length; at++) idWords[at] = random.uint32();
+  return idBytes.toHex();
 }
 
 function optionalBytes(text: string | undefined): Uint8Array {

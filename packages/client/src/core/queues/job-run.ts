@@ -22,6 +22,7 @@ import type { Connection } from "../connection/connection.ts";
 import { JobFence } from "../functions/job-fence.ts";
 import { RunningFunction } from "../functions/running-function.ts";
 import type { Lease } from "../leases/lease.ts";
+import { type FinishBatches, REPORT_OPTIONS } from "./finish-batches.ts";
 import type { FullStorePause } from "./full-store-pause.ts";
 import type { HandlerSlices } from "./handler-slices.ts";
 import type { JobFormat } from "./job-format.ts";
@@ -32,6 +33,7 @@ export interface RunContext<Payload> {
   readonly connection: Connection;
   readonly format: Pick<JobFormat<unknown, Payload>, "name" | "wholeName" | "decode">;
   readonly slices: HandlerSlices;
+  readonly finishes: FinishBatches;
   readonly fullStore: FullStorePause;
   /** Calls the application's handler. */
   handle(run: JobRun<Payload>, payload: Payload): unknown;
@@ -39,9 +41,6 @@ export interface RunContext<Payload> {
   report(error: unknown, run: JobRun<Payload>): void;
 }
 
-/** A report of a job's end outlasts a failover, because otherwise the job would run again. */
-export const REPORT_TIMEOUT_MS: Millis = 60_000;
-const REPORT_OPTIONS = { timeoutMs: REPORT_TIMEOUT_MS } as const;
 const encoder = new TextEncoder();
 
 /** One attempt of a job in this process, from its claim to the report of its outcome. */
@@ -96,7 +95,11 @@ export class JobRun<Payload> {
     returned();
     if (this.fence.loss !== undefined) return this.#reportLoss();
     if (this.fence.isFinished) return this.#running.enter("succeeded");
-    const sent = this.send("finish");
+    // The next job of a group waits for this one's end.
+    const { group, token } = this.claimed;
+    const batch = group.length === 0 ? this.#context.finishes.finish(token) : undefined;
+    const sent =
+      batch?.then((isFinished) => isFinished || this.send("finish")) ?? this.send("finish");
     this.fence.noteEnd(sent);
     this.#running.enter((await sent) ? "succeeded" : "failed");
   }

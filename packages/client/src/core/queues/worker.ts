@@ -20,9 +20,10 @@ import { Backoff } from "../connection/backoff.ts";
 import type { ClientLeases } from "../leases/client-leases.ts";
 import { LEASE_TTL_SECONDS } from "../leases/lease.ts";
 import type { ClientWorkers } from "./client-workers.ts";
+import { FinishBatches, REPORT_OPTIONS } from "./finish-batches.ts";
 import { FullStorePause } from "./full-store-pause.ts";
 import { JOB_MS } from "./job-format.ts";
-import { type JobRun, REPORT_TIMEOUT_MS, type RunContext } from "./job-run.ts";
+import type { JobRun, RunContext } from "./job-run.ts";
 import { Prefetch } from "./prefetch.ts";
 import { Registration, type RegistrationDeps } from "./registration.ts";
 import { RunningJobs } from "./running-jobs.ts";
@@ -84,7 +85,7 @@ export const WORKER_FIELDS: Fields<WorkerOptions> = {
 };
 
 export interface WorkerDeps<Payload>
-  extends Omit<RunContext<Payload>, "report" | "slices" | "fullStore"> {
+  extends Omit<RunContext<Payload>, "report" | "slices" | "finishes" | "fullStore"> {
   readonly leases: ClientLeases;
   readonly workers: ClientWorkers;
 }
@@ -120,7 +121,7 @@ export class Worker implements AsyncDisposable {
       attemptsMax,
       backoffMs: Math.ceil(backoffMs),
       // The handler must be told to stop before the cluster gives its job to another.
-      timeoutMs: Math.ceil(timeoutMs) + Math.min(this.#ttlSeconds * 1000, REPORT_TIMEOUT_MS),
+      timeoutMs: Math.ceil(timeoutMs) + Math.min(this.#ttlSeconds * 1000, REPORT_OPTIONS.timeoutMs),
     };
     const prefetch = new Prefetch(concurrency);
     this.#jobs = new RunningJobs(
@@ -137,6 +138,7 @@ export class Worker implements AsyncDisposable {
     const context: RunContext<unknown> = {
       ...deps,
       slices: workers.slices,
+      finishes: new FinishBatches(connection, deps.format.wholeName, prefetch),
       fullStore: new FullStorePause(this.#stop.signal),
       report: (error, run) => this.#report(error, run),
     };
@@ -169,6 +171,8 @@ export class Worker implements AsyncDisposable {
     const { connection, workers } = this.#deps;
     this.#stop.abort();
     this.#jobs.stop();
+    this.#shared.prefetch.reset();
+    this.#shared.context.finishes.flush();
     const [registration, idle] = [this.#registration, this.#jobs.idle];
     registration?.close({ release: idle !== undefined });
     using giveUp = linkSignals(this.#late.signal, connection.closed);

@@ -254,6 +254,7 @@ const queueChanges: fc.Arbitrary<QueueChange> = fc.oneof(
   }),
   fc.constantFrom<QueueChange[]>({ action: "pause" }, { action: "resume" }, { action: "clear" }),
   fc.record({ action: fc.constant("release" as const), lease: leaseIds, after: fc.maxSafeNat() }),
+  fc.record({ action: fc.constant("finish" as const), tokens: fc.array(fc.maxSafeNat()) }),
   fc.record({ action: fc.constant("limit" as const), runningMax: fc.maxSafeNat() }),
   fc.record({ action: fc.constantFrom("retry", "delete"), id: jobField, cursor: jobField }),
 );

@@ -193,6 +193,7 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     txn([], [jobAdd("q", "1"), jobClaim("q", 1, "finish"), queueChange("q", { action: "pause" })]),
   ]),
   release: batch(4, 3, [queueChange("q", { action: "release", lease: -7n, after: 2 ** 50 })]),
+  finish: batch(4, 4, [queueChange("q", { action: "finish", tokens: [1, 2 ** 50] })]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {

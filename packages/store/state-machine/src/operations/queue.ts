@@ -8,9 +8,9 @@ import type {
 import type { RevisionWriter } from "../apply/revision-writer.ts";
 import { rangeOfKey } from "../auth/access.ts";
 import { none, type OperationRules } from "../operation-rules.ts";
-import { dispatch, endClaim, takeReturned } from "../queues/claims.ts";
+import { dispatch, endClaim, finishClaims, takeReturned } from "../queues/claims.ts";
 import { endJob, makeReady, needRow, takeDelayed, takeJob } from "../queues/jobs.ts";
-import { type Queue, type QueueTable, workerItems } from "../queues/queue-table.ts";
+import { type Claim, type Queue, type QueueTable, workerItems } from "../queues/queue-table.ts";
 import { deadBounds, type JobRecord, lineKey } from "../rows/job-row.ts";
 import { uint64Key } from "../rows/row-layout.ts";
 
@@ -50,7 +50,7 @@ export function* changeQueue(
 ): Steps<QueueResult> {
   const queue = writer.queues.open(toByteString(operation.queue));
   const page = yield* applyChange(writer.queues, queue, operation.change);
-  writer.countCopied(page.count * JOB_BYTES_MAX);
+  if (operation.change.action !== "finish") writer.countCopied(page.count * JOB_BYTES_MAX);
   yield* dispatch(writer, queue);
   return { kind: "queue", revision: writer.revision, ...page };
 }
@@ -76,6 +76,7 @@ function* applyChange(table: QueueTable, queue: Queue, change: QueueChange): Ste
   if ("cursor" in change) return yield* actOnDead(table, queue, change);
   if (change.action === "clear") return yield* clear(table, queue);
   if (change.action === "release") return yield* release(table, queue, change);
+  if (change.action === "finish") return yield* finish(table, queue, change.tokens);
   if (change.action === "work") register(table, queue, change);
   else if (change.action === "limit") queue.state.runningMax = change.runningMax;
   else queue.state.isPaused = change.action === "pause" ? 1 : 0;
@@ -97,6 +98,18 @@ function* release(
   const claims = worker?.claims.filter(({ token }) => token > after) ?? [];
   for (const claim of claims) yield* endClaim(table, claim, "return", NO_BYTES);
   return { count: claims.length, cursor: fromByteString(uint64Key(table.nextNumber())) };
+}
+
+function* finish(table: QueueTable, queue: Queue, tokens: readonly number[]): Steps<Page> {
+  const claims = new Set<Claim>();
+  const lost = new Uint8Array(tokens.length);
+  for (const [at, token] of tokens.entries()) {
+    const claim = table.findClaim(token);
+    if (claim?.worker.queue === queue) claims.add(claim);
+    else lost[at] = 1;
+  }
+  yield* finishClaims(table, queue, [...claims]);
+  return { count: claims.size, cursor: lost };
 }
 
 function* actOnDead(

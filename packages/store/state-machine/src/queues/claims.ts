@@ -16,7 +16,7 @@ import { decodeJob, lineKey, SECTIONS, sectionEnd } from "../rows/job-row.ts";
 import { decodeNumbers, encodeNumbers, type QueueRecord, type Ticket } from "../rows/queue-row.ts";
 import { CorruptRowError } from "../rows/row-decoder.ts";
 import { uint64At, uint64Key } from "../rows/row-layout.ts";
-import { bury, delay, endJob, needRow, takeJob } from "./jobs.ts";
+import { bury, delay, endJob, needAll, needRow, takeJob } from "./jobs.ts";
 import type { Claim, Queue, QueueTable, Worker } from "./queue-table.ts";
 
 /** The part of the `RevisionWriter` that queues use. */
@@ -95,23 +95,36 @@ function putBack(table: QueueTable, { prefix, state }: Queue, ticket: Ticket): v
   state.returnedFrom = state.returned++ === 0 ? position : Math.min(state.returnedFrom, position);
 }
 
-/** Ends a claim, and moves its job. Removes a worker without slots after its last claim. */
+export function* finishClaims(
+  table: QueueTable,
+  queue: Queue,
+  claims: readonly Claim[],
+): Steps<void> {
+  const rows = yield* needAll(claims.map(({ position }) => lineKey(queue.prefix, position)));
+  for (const claim of claims) removeClaim(table, claim);
+  for (const row of rows) yield* endJob(table, queue, takeJob(table, row), "finished");
+  queue.state.finished += claims.length;
+}
+
+/** Also removes a worker without slots after its last claim. */
+function removeClaim(table: QueueTable, claim: Claim): void {
+  const { worker } = claim;
+  table.removeClaim(claim);
+  if (worker.terms.slots === 0 && worker.claims.length === 0) table.removeWorker(worker);
+}
+
+/** Ends a claim, and moves its job. */
 export function* endClaim(
   table: QueueTable,
   claim: Claim,
   action: Exclude<ClaimAction, "check" | "start">,
   error: Uint8Array,
 ): Steps<void> {
-  const { worker } = claim;
-  const { queue, terms } = worker;
-  table.removeClaim(claim);
-  if (terms.slots === 0 && worker.claims.length === 0) table.removeWorker(worker);
+  const { queue, terms } = claim.worker;
+  if (action === "finish") return yield* finishClaims(table, queue, [claim]);
+  removeClaim(table, claim);
   if (action === "return") return putBack(table, queue, claim);
   const job = takeJob(table, yield* needRow(lineKey(queue.prefix, claim.position)));
-  if (action === "finish") {
-    queue.state.finished++;
-    return yield* endJob(table, queue, job, "finished");
-  }
   const earlier = job.attempts + claim.losses;
   if (action === "postpone") return delay(table, queue, { ...job, attempts: earlier }, POSTPONE_MS);
   const attempts = earlier + 1;

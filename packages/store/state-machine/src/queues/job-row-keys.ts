@@ -10,10 +10,10 @@ export function jobRowKeys(
   table: QueueTable,
 ): readonly ByteString[] {
   if (operation.kind === "txn") return operation.success.flatMap((one) => jobRowKeys(one, table));
-  if (operation.kind === "job-claim") {
-    const claim = operation.action === "check" ? undefined : table.findClaim(operation.token);
-    return claim === undefined ? [] : [lineKey(claim.worker.queue.prefix, claim.position)];
-  }
+  if (operation.kind === "job-claim")
+    return operation.action === "check" ? [] : claimedRowKeys([operation.token], table);
+  if (operation.kind === "queue" && operation.change.action === "finish")
+    return claimedRowKeys(operation.change.tokens, table);
   if (operation.kind !== "job-add") return [];
   const queue = table.find(toByteString(operation.queue));
   if (queue === undefined) return [];
@@ -21,4 +21,10 @@ export function jobRowKeys(
     ...(operation.idTtlSeconds > 0 ? [idKeyOf(queue, operation.id)] : []),
     ...(operation.group.length > 0 ? [groupKey(queue, operation.group)] : []),
   ];
+}
+
+function claimedRowKeys(tokens: readonly number[], table: QueueTable): readonly ByteString[] {
+  return tokens
+    .flatMap((token) => table.findClaim(token) ?? [])
+    .map(({ worker, position }) => lineKey(worker.queue.prefix, position));
 }

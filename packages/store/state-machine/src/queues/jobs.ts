@@ -27,11 +27,18 @@ import { forgetTimeOf, type Queue, type QueueTable, roundUp } from "./queue-tabl
 
 const TIME_BYTES = 8;
 
-/** Reads a row that the state of its queue promises. */
+/** Reads rows that the state of their queue promises. */
+export function* needAll(keys: readonly ByteString[]): Steps<readonly Row[]> {
+  const values = keys.length === 0 ? [] : yield* needRows(keys);
+  return keys.map((key, at) => {
+    const value = values[at];
+    if (value === undefined) throw new CorruptRowError("a row of a queue is missing");
+    return { key, value };
+  });
+}
+
 export function* needRow(key: ByteString): Steps<Row> {
-  const [value] = yield* needRows([key]);
-  if (value === undefined) throw new CorruptRowError("a row of a queue is missing");
-  return { key, value };
+  return (yield* needAll([key]))[0] as Row;
 }
 
 /** Deletes the row of a job, which the caller must then store elsewhere or {@link endJob}. */

@@ -26,9 +26,9 @@ import {
   queueRowsPrefix,
 } from "../rows/job-row.ts";
 import { decodeQueue, decodeWorker, type QueueRecord, workerKey } from "../rows/queue-row.ts";
-import { CorruptRowError } from "../rows/row-decoder.ts";
 import { isEmptyRange, type KeyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
 import { firstReturned } from "./claims.ts";
+import { needAll, needRow } from "./jobs.ts";
 import { readyCount } from "./queue-table.ts";
 
 /** A page has at most this many queues or jobs, and ends when its payloads reach this size. */
@@ -67,7 +67,7 @@ function* claimsSteps(
     .filter(({ token, isSuspect }) => token > after && (!isSuspect || claims.length === 1))
     .slice(0, PAGE_ITEMS);
   const rows = yield* needAll(fresh.map(({ position }) => lineKey(prefix, position)));
-  const records = rows.map(decodeJob);
+  const records = rows.map(({ value }) => decodeJob(value));
   const jobs = (yield* pageOf(records, context)).map((job, at) => {
     const { token, losses, isSuspect } = fresh[at] as (typeof fresh)[number];
     const { id, group, payload, attempt, addedAtMs } = job;
@@ -123,7 +123,7 @@ function* pageOf(
     page.push(record);
   }
   budget.check();
-  const large = (yield* needAll(keys)).values();
+  const large = (yield* needAll(keys)).values().map(({ value }) => value);
   return page.map(({ id, group, payload, attempts: attempt, addedAtMs }) => {
     const bytes = payload instanceof Uint8Array ? payload : (large.next().value as Uint8Array);
     return { id, group, payload: bytes, attempt, addedAtMs };
@@ -158,12 +158,6 @@ function* oldestAgeMs(state: QueueRecord, { layout, nowMs }: QueueReadContext): 
   const prefix = queueRowsPrefix(layout, state.number);
   const position = state.returned > 0 ? (yield* firstReturned(prefix, state)).position : state.head;
   if (position === state.tail) return 0;
-  const [row] = yield* needAll([lineKey(prefix, position)]);
-  return Math.max(0, Math.floor(nowMs() - decodeJob(row as Uint8Array).sinceMs));
-}
-
-function* needAll(keys: readonly ByteString[]): Steps<readonly Uint8Array[]> {
-  const rows = keys.length === 0 ? [] : yield* needRows(keys);
-  if (rows.includes(undefined)) throw new CorruptRowError("a row of a job is missing");
-  return rows as readonly Uint8Array[];
+  const { value } = yield* needRow(lineKey(prefix, position));
+  return Math.max(0, Math.floor(nowMs() - decodeJob(value).sinceMs));
 }

@@ -128,6 +128,15 @@ class Comparison {
           run: () => ({ count: model.release(lease, after) }),
         };
       }
+      case "finish many": {
+        const tokens = action.ages.map((age) => this.#tokens.at(-1 - age) ?? 1);
+        const run = () => {
+          const cursor = Uint8Array.from(tokens, (token) => Number(!model.hasClaim(token)));
+          for (const token of tokens) if (model.hasClaim(token)) model.act(token, "finish");
+          return { cursor };
+        };
+        return { operation: queueChange(queue, { action: "finish", tokens }), run };
+      }
       case "pause":
       case "resume":
         return {

@@ -17,6 +17,8 @@ export type Action =
   | { readonly do: "work"; readonly queue: string; readonly lease: bigint; terms: WorkerTerms }
   /** It keeps all but the latest `tokens` of all workers. */
   | { readonly do: "release"; readonly queue: string; readonly lease: bigint; tokens: number }
+  /** Each number counts back from the latest token, so some are stale, repeated or foreign. */
+  | { readonly do: "finish many"; readonly queue: string; readonly ages: readonly number[] }
   | { readonly do: "grant" | "expire" | "revoke"; readonly lease: bigint }
   | { readonly do: "pause" | "resume" | "clear"; readonly queue: string }
   | { readonly do: "limit"; readonly queue: string; readonly runningMax: number }
@@ -85,6 +87,14 @@ const single: fc.Arbitrary<Action> = fc.oneof(
   },
   { weight: 1, arbitrary: fc.record({ do: one("work"), queue, lease, terms }) },
   { weight: 1, arbitrary: fc.record({ do: one("release"), queue, lease, tokens: one(1, 2, 9) }) },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      do: one("finish many"),
+      queue,
+      ages: fc.array(fc.nat(5), { maxLength: 5 }),
+    }),
+  },
   { weight: 3, arbitrary: fc.record({ do: one("expire", "expire", "revoke"), lease }) },
   { weight: 1, arbitrary: fc.record({ do: one("resume", "resume", "pause", "clear"), queue }) },
   { weight: 1, arbitrary: fc.record({ do: one("limit"), queue, runningMax: one(0, 0, 1, 3) }) },

@@ -119,7 +119,7 @@ test("a restore removes the workers, and counts no attempt", () => {
   expect(store.restarted().machine.nextDueMs).toBeGreaterThan(2_000);
 });
 
-test("only a state that has had a queue is in a format that version 0.6.0 refuses", () => {
+test("only a state that has had a queue is in a format that version 0.6.0 rejects", () => {
   const formatOf = ({ rows, machine }: TestStore) =>
     rows.published.get(machine.layout.metaKey)?.[1];
 

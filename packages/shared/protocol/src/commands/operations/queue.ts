@@ -6,11 +6,14 @@ import {
   type Fields,
   fieldsOf,
   leaseIdAt,
+  listOf,
 } from "../codec/message-fields.ts";
 import type { OperationFormat, RevisionResult } from "../operation-format.ts";
 import type { RequestRejectionReason } from "../rejection.ts";
+import { OPERATION_OVERHEAD_BYTES } from "../validate/operation-limits.ts";
 import {
   ATTEMPTS_MAX,
+  FINISHED_TOKENS_MAX,
   isWithin,
   JOB_FIELD_BYTES_MAX,
   JOB_MS_MAX,
@@ -34,6 +37,8 @@ export type QueueChange =
   | ({ readonly action: "work"; readonly lease: bigint } & WorkerTerms)
   /** Returns the worker's claims with a token above `after` to the queue. No attempt is counted. */
   | { readonly action: "release"; readonly lease: bigint; readonly after: number }
+  /** Finishes the jobs of those claims that are valid. It costs less than an operation for each. */
+  | { readonly action: "finish"; readonly tokens: readonly number[] }
   | { readonly action: "pause" | "resume" }
   /** Limits the running jobs of all workers together; 0: no limit. */
   | { readonly action: "limit"; readonly runningMax: number }
@@ -49,11 +54,12 @@ export interface QueueOperation {
 }
 
 export interface QueueResult extends RevisionResult<"queue"> {
-  /** The jobs that were retried or deleted. */
+  /** The jobs that the operation has moved or ended. */
   readonly count: number;
   /**
    * Not empty if the operation must be repeated, with this cursor if it takes one. For `release`, a
-   * number in 8 bytes that is above the released tokens, and below all later ones.
+   * number in 8 bytes that is above the released tokens, and below all later ones. For `finish`, a
+   * byte for each token, which is 1 if its claim was lost.
    */
   readonly cursor: Uint8Array;
 }
@@ -68,6 +74,7 @@ const ACTIONS = [
   "delete",
   "clear",
   "release",
+  "finish",
 ] as const;
 
 /** A cursor is the length of an id, the id, and a number. */
@@ -85,8 +92,7 @@ export const QUEUE: OperationFormat<QueueOperation, QueueResult> = queueFormat({
     change: readChange(fields),
   }),
   validate: ({ change }) => changeRejection(change),
-  bytes: ({ queue, change }) =>
-    queue.length + ("id" in change ? change.id.length + change.cursor.length : 0),
+  bytes: ({ queue, change }) => queue.length + changeBytes(change),
   result: {
     tag: 23,
     encode: (tag, { revision, count, cursor }) => [tag, wholeNumber(revision), count, cursor],
@@ -100,9 +106,15 @@ export const QUEUE: OperationFormat<QueueOperation, QueueResult> = queueFormat({
   },
 });
 
+function changeBytes(change: QueueChange): number {
+  if (change.action === "finish") return OPERATION_OVERHEAD_BYTES * change.tokens.length;
+  return "id" in change ? change.id.length + change.cursor.length : 0;
+}
+
 function changeFields(change: QueueChange): MessageField[] {
   if (change.action === "limit") return [wholeNumber(change.runningMax)];
   if (change.action === "release") return [wholeBigint(change.lease), wholeNumber(change.after)];
+  if (change.action === "finish") return [change.tokens.map(wholeNumber)];
   if ("id" in change) return [change.id, change.cursor];
   if (change.action !== "work") return [];
   const { lease, slots, attemptsMax, backoffMs, timeoutMs } = change;
@@ -124,6 +136,10 @@ function readChange(fields: Fields): QueueChange {
     case "release":
       fieldsOf(fields, action, 5);
       return { action, lease: leaseIdAt(fields, 3), after: countAt(fields, 4, "after") };
+    case "finish": {
+      const tokens = listOf(fieldsOf(fields, action, 4)[3], "tokens");
+      return { action, tokens: tokens.map((_, at) => countAt(tokens, at, "token")) };
+    }
     case "limit":
       return { action, runningMax: countAt(fieldsOf(fields, action, 4), 3, "limit") };
     case "retry":
@@ -139,6 +155,8 @@ function readChange(fields: Fields): QueueChange {
 function changeRejection(change: QueueChange): RequestRejectionReason | undefined {
   if (change.action === "limit")
     return isWithin(change.runningMax, 0, Number.MAX_SAFE_INTEGER) ? undefined : "worker-terms";
+  if (change.action === "finish")
+    return change.tokens.length <= FINISHED_TOKENS_MAX ? undefined : "job-claim";
   if ("id" in change) {
     const fits =
       change.id.length <= JOB_FIELD_BYTES_MAX && change.cursor.length <= CURSOR_BYTES_MAX;

@@ -12,6 +12,8 @@ export const JOB_ERROR_BYTES_MAX = 2048;
 export const JOB_MS_MAX: number = 10 * YEAR_MS;
 /** The jobs that one worker runs at once. */
 export const WORKER_SLOTS_MAX = 1024;
+/** The jobs that one operation finishes. A session can still store its result. */
+export const FINISHED_TOKENS_MAX: number = WORKER_SLOTS_MAX / 2;
 export const ATTEMPTS_MAX = 1_000_000;
 /** The backoff doubles with each attempt, up to this time or its first value. */
 export const BACKOFF_MS_MAX = 3_600_000;
