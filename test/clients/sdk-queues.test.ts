@@ -192,6 +192,22 @@ test("a worker prefetches short jobs, and gives them back in order when one is s
   expect(seen).toEqual(["slow", 1, 2, 3].map((payload) => [payload, 1]));
 });
 
+test("a job does not time out while it waits for handlers that compute", async () => {
+  await addAll(...Array(16).keys());
+  let runs = 0;
+
+  await using _worker = queue.work(
+    () => {
+      runs++;
+      for (const end = performance.now() + 100; performance.now() < end;);
+    },
+    { ...QUIET, concurrency: 16, timeoutMs: 1000, attemptsMax: 1 },
+  );
+
+  await until({});
+  expect(runs).toBe(16);
+});
+
 test("the event loop runs between handlers that compute for long", async () => {
   const events: string[] = [];
   await addAll(1, 2, 3);

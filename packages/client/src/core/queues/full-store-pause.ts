@@ -1,6 +1,6 @@
 import type { Millis } from "@holdfast/protocol/runtime";
 
-const PAUSE_MS = { min: 1000, max: 60_000 } as const;
+const PAUSE_MS = { min: 1000, max: 10_000 } as const;
 
 /** How long a worker keeps a job whose writes a full store has rejected. */
 export class FullStorePause {
@@ -11,6 +11,11 @@ export class FullStorePause {
 
   constructor(stop: AbortSignal) {
     this.stop = stop;
+  }
+
+  /** Call this when a job succeeds. The next ones may too, and must not wait long for a slot. */
+  reset(): void {
+    this.#lastAt = Number.NEGATIVE_INFINITY;
   }
 
   /** Returns as long as the rejections have lasted, so the pause doubles with each round. */

@@ -71,14 +71,22 @@ export class JobRun<Payload> {
     return this.#running.phase === "running" && functions.enclosing().includes(this.#running);
   }
 
-  /** Runs the handler, and reports its outcome. Calls `returned` between the two. Never rejects. */
-  async run(returned: () => void): Promise<void> {
+  /**
+   * Runs the handler, and reports its outcome. Calls `returned` between the two, and `resumed` to
+   * set a new deadline. Never rejects.
+   */
+  async run(returned: () => void, resumed: () => void): Promise<void> {
     let isDecoded = false;
     try {
       const payload = await this.#context.format.decode(this.claimed.payload);
       isDecoded = true;
       const { slices } = this.#context;
-      for (let wait = slices.wait(); wait !== undefined; wait = slices.wait()) await wait;
+      for (let wait = slices.wait(); wait !== undefined; wait = slices.wait()) {
+        // The time that other handlers take must not count against this one.
+        this.deadline = Number.POSITIVE_INFINITY;
+        await wait;
+        resumed();
+      }
       this.fence.checkTime();
       if (this.fence.loss === undefined) await this.#handle(payload);
       // The end of the job must not overtake the writes that the handler has not awaited.
@@ -94,10 +102,12 @@ export class JobRun<Payload> {
     this.#running.enter("returned");
     returned();
     if (this.fence.loss !== undefined) return this.#reportLoss();
+    this.#context.fullStore.reset();
     if (this.fence.isFinished) return this.#running.enter("succeeded");
-    // The next job of a group waits for this one's end.
-    const { group, token } = this.claimed;
-    const batch = group.length === 0 ? this.#context.finishes.finish(token) : undefined;
+    // The next job of a group waits for this one's end, and so does the next suspect.
+    const { group, token, isSuspect } = this.claimed;
+    const batch =
+      group.length === 0 && !isSuspect ? this.#context.finishes.finish(token) : undefined;
     const sent =
       batch?.then((isFinished) => isFinished || this.send("finish")) ?? this.send("finish");
     this.fence.noteEnd(sent);

@@ -26,6 +26,7 @@ export class RunningJobs<Payload> {
   /** Those runs, and the ones that have yet to report their outcome. */
   readonly #open = new Set<JobRun<Payload>>();
   #idle: PromiseWithResolvers<void> | undefined;
+  #suspect: { run: JobRun<Payload>; closed: PromiseWithResolvers<void> } | undefined;
   #isStopped = false;
 
   constructor(clock: Clock, limits: RunLimits, events: RunEvents) {
@@ -86,28 +87,30 @@ export class RunningJobs<Payload> {
 
   #start(run: JobRun<Payload>, free: () => void): void {
     this.#handlers.set(run, free);
-    run.deadline = this.#clock.now() + this.#limits.timeoutMs;
-    this.#timer.add(run.deadline);
-    void run.run(free).then(() => this.#close(run));
+    const setDeadline = (): void => {
+      if (!this.#handlers.has(run)) return;
+      run.deadline = this.#clock.now() + this.#limits.timeoutMs;
+      this.#timer.add(run.deadline);
+    };
+    setDeadline();
+    void run.run(free, setDeadline).then(() => this.#close(run));
   }
 
   /** If the process crashes while a suspect runs, no other suspect must take the blame. */
   #startSuspect(run: JobRun<Payload>): void {
-    const ended = Promise.withResolvers<void>();
-    const free = (): void => {
-      this.#free(run);
-      ended.resolve();
-    };
+    const free = (): void => this.#free(run);
     this.#handlers.set(run, free);
     void this.#events.exclusively(async () => {
       const isStarted =
         !this.#isStopped && run.fence.loss === undefined && (await run.send("start"));
-      if (isStarted) this.#start(run, free);
-      else {
-        free();
-        this.#close(run);
+      if (isStarted && this.#open.has(run)) {
+        // Until the cluster knows of its end, a crash counts against it.
+        this.#suspect = { run, closed: Promise.withResolvers() };
+        this.#start(run, free);
+        return this.#suspect.closed.promise;
       }
-      await ended.promise;
+      free();
+      this.#close(run);
     });
   }
 
@@ -118,6 +121,10 @@ export class RunningJobs<Payload> {
   }
 
   #close(run: JobRun<Payload>): void {
+    if (run === this.#suspect?.run) {
+      this.#suspect.closed.resolve();
+      this.#suspect = undefined;
+    }
     if (!this.#open.delete(run) || this.#open.size > 0) return;
     this.#idle?.resolve();
     this.#idle = undefined;

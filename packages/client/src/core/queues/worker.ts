@@ -171,8 +171,6 @@ export class Worker implements AsyncDisposable {
     const { connection, workers } = this.#deps;
     this.#stop.abort();
     this.#jobs.stop();
-    this.#shared.prefetch.reset();
-    this.#shared.context.finishes.flush();
     const [registration, idle] = [this.#registration, this.#jobs.idle];
     registration?.close({ release: idle !== undefined });
     using giveUp = linkSignals(this.#late.signal, connection.closed);
