@@ -166,7 +166,7 @@ describe("unfenced", () => {
         if (++runs > 1) return;
         await clients.expireLock("job");
         await expect(holder.store.delete("mine/0")).rejects.toThrowErrorMatchingInlineSnapshot(
-          `[RequestError: this write belongs to a function whose lock or leadership is no longer held (claim lost: its lease expired or its key was deleted); await all writes inside the function, and set ttlSeconds higher than the longest pause. For a write that needs no lock, such as a cleanup, use store.unfenced((keys) => …), and write through keys]`,
+          `[RequestError: this write belongs to a function whose lock, leadership or job is no longer held (claim lost: its lease expired or its key was deleted); await all writes inside the function, and set ttlSeconds higher than the longest pause. For a write that needs no lock, such as a cleanup, use store.unfenced((keys) => …), and write through keys]`,
         );
         await holder.store.namespace("mine/").unfenced((mine) => mine.delete("0"));
         await holder.store.unfenced(() => clients.pause(5).then(() => store.delete("mine/1")));

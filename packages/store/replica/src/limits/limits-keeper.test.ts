@@ -28,7 +28,13 @@ function decide({ current, report, others = [] }: Situation) {
     options: resolveReplicaOptions({ raft: resolveRaftOptions(), writeBytesMax: LARGE }),
     core: { isLeader: true, status: () => ({ term: 1, membership: { profiles } }) },
     state: {
-      machine: { applied: { term: 1 }, limits: current, leases: { count: 0 }, sessionCount: 0 },
+      machine: {
+        applied: { term: 1 },
+        limits: current,
+        leases: { count: 0 },
+        sessionCount: 0,
+        queues: { items: 0 },
+      },
     },
     session: {
       propose: async (limits: KeyspaceLimits) => {
