@@ -288,7 +288,7 @@ function authenticationOf(metadata: Metadata): string {
 }
 
 /** A pattern is a key, or a prefix followed by `*`. */
-/** The name of an operation of the SDK. Those on queues are named after their actions. */
+/** The name of an SDK operation. A queue operation is named after its action. */
 function nameOf(operation: Operation | Read): string {
   if (!("kind" in operation) || operation.kind === "keys") return "range";
   if (operation.kind === "job-claim") return `job-${operation.action}`;

@@ -39,7 +39,7 @@ export class SpaceReclaimer {
   needsAnotherPass = false;
   /** Resolves when the snapshots that pinned files during the last pass are closed. */
   #heldUntil: Promise<void> | undefined;
-  /** See `QueueTable.removedBytes`; as of the start of the last pass. */
+  /** The value of `QueueTable.removedBytes` when the last pass started. */
   #removedJobBytes: number | undefined;
   #running: Promise<void> | undefined;
 
